@@ -16,11 +16,11 @@ mod measure;
 use core::time::Duration;
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use hatui::app::App;
-use hatui::app::event::Event;
-use hatui::session::ClusterEvent;
-use hatui::ui::{self, Appearance};
-use hatui::wire::Stamp;
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::session::ClusterEvent;
+use hatui_ui::ui::{self, Appearance};
+use hatui_base::wire::Stamp;
 use hatui_app::text::Key;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;

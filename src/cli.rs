@@ -20,10 +20,10 @@ use clap::{Args, ValueEnum};
 
 pub(crate) use agents::AgentsArgs;
 pub(crate) use config::ConfigArgs;
-pub use drill::DrillArgs;
+pub(crate) use drill::DrillArgs;
 pub(crate) use from::{GivenFiles, RecordsNeed};
-pub use history::HistoryArgs;
-pub use monitoring::{CheckArgs, MetricsArgs};
+pub(crate) use history::HistoryArgs;
+pub(crate) use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
 pub(crate) use rolling::{GateArgs, RollingArgs};
 pub(crate) use scope::options_with_value;

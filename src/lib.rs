@@ -13,17 +13,11 @@ pub mod error;
 pub mod runtime;
 pub mod transport;
 
-pub use hatui_action::action;
-pub use hatui_app::app;
-pub use hatui_base::{steps, wire};
-pub use hatui_model::{model, observe};
-pub use hatui_provision as provision;
-pub use hatui_sim as sim;
-pub use hatui_ui::{report, ui, wizard};
-
-pub use hatui_action::{edit, forecast, sequence, situation, syntax};
-pub use hatui_app::{session, text};
-
-use hatui_app::pages;
-use hatui_base::{format, input, secrets, spelling};
+use hatui_action::{action, edit, forecast, sequence, situation, syntax};
+use hatui_app::{app, pages, session, text};
+use hatui_base::{format, input, secrets, spelling, steps, wire};
 use hatui_history as history;
+use hatui_model::{model, observe};
+use hatui_provision as provision;
+use hatui_sim as sim;
+use hatui_ui::{report, ui, wizard};

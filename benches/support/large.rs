@@ -1,11 +1,10 @@
 //! hatui with the data of a cluster with 1,000 resource instances on four nodes.
 
-use hatui::app::App;
-use hatui::app::event::Event;
-use hatui::model::{Contact, Feed};
-use hatui::session::ClusterEvent;
-use hatui::wire::{NodeKey, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_model::model::{Contact, Feed};
+use hatui_base::wire::{NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_app::text::Key;
 
 const NONCE: &str = "0123456789abcdef";

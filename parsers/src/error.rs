@@ -6,7 +6,7 @@ use core::fmt;
 const EXCERPT_BYTES: usize = 60;
 
 /// What a grammar expected: a phrase that completes "expected …".
-pub type Expected = &'static str;
+pub(crate) type Expected = &'static str;
 
 /// A parse error with its position in the input.
 ///

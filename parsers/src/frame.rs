@@ -19,7 +19,8 @@ use nom::combinator::recognize;
 use nom::sequence::{preceded, separated_pair};
 use nom::{IResult, Parser};
 
-use crate::{Expected, ParseError};
+use crate::ParseError;
+use crate::error::Expected;
 
 const FORMAT: &str = "hatui watcher";
 

@@ -44,4 +44,4 @@ mod text;
 pub mod why;
 pub mod xml;
 
-pub use error::{Expected, ParseError};
+pub use error::ParseError;

@@ -14,7 +14,7 @@ use crate::ParseError;
 use crate::crm_mon::{Node, Resource, ToolStatus, node, resources, tool_status};
 use crate::xml::{self, Element, Fault};
 
-pub use actions::{Action, NodeAction, ResourceAction};
+pub use actions::{Action, ResourceAction};
 pub use scores::NodeScore;
 pub use steps::Step;
 

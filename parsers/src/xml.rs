@@ -8,7 +8,8 @@ use std::str::FromStr;
 use memchr::{memchr, memchr_iter, memmem};
 use roxmltree::{Attribute, Document, Error, Node, ParsingOptions, StringStorage, TextPos};
 
-use crate::{Expected, ParseError};
+use crate::ParseError;
+use crate::error::Expected;
 
 /// Text of a document: borrowed, unless an entity was resolved.
 pub type Text<'a> = Cow<'a, str>;

@@ -5,7 +5,7 @@ use crate::action::{Confirmation, Danger, Statement};
 use crate::cli::ConfirmArgs;
 use crate::error::UserError;
 use crate::model::units::joined;
-use crate::model::values::fixes::quoted;
+use crate::model::quoted;
 
 pub(super) const NOT_CONFIRMED: &str = "not started: not confirmed";
 

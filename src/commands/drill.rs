@@ -15,7 +15,7 @@ use crate::cli::DrillArgs;
 use crate::error::UserError;
 use crate::model::tools::run_mark::RunKind;
 use crate::model::units::format_seconds;
-use crate::model::values::phrases::READ_PERMISSION_FIX;
+use crate::model::phrases::READ_PERMISSION_FIX;
 use crate::model::{ResourceId, Text};
 use crate::pages::drill::{put_preview, result_summary};
 use crate::report::drill::{DrillReport, abandon_json, drill_error_json};

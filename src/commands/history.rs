@@ -16,7 +16,8 @@ use crate::runtime::interrupts::Interrupts;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::state::stored_times;
 use crate::runtime::state_folder;
-use crate::session::{DurationRecord, ReportFormat};
+use crate::session::DurationRecord;
+use crate::session::effect::ReportFormat;
 use crate::text::Line;
 
 pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<ExitCode, UserError> {

@@ -48,9 +48,9 @@ mod why;
 use std::io::ErrorKind;
 
 pub use arguments::parse_command_line;
-pub use connect::connect;
-pub use context::Context;
-pub use demo::scenarios;
+use connect::connect;
+use context::Context;
+use demo::scenarios;
 pub use dispatch::{main, main_with};
 
 use crate::cli::query::QueryArgs;

@@ -1,7 +1,7 @@
 //! Text for people: coloured and folded on a terminal, plain in a pipe.
 
 use super::Context;
-use crate::app::MIN_SIZE;
+use crate::app::screen::MIN_SIZE;
 use crate::cli::ThemeChoice;
 use crate::report;
 use crate::runtime::stream::Stream;

@@ -8,8 +8,8 @@ use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::secrets::Outgoing;
 use crate::session::Session;
-use crate::session::actions::Stage;
-use crate::situation::RemarkLevel;
+use crate::app::actions::Stage;
+use crate::situation::remark::RemarkLevel;
 
 /// The time to see that a preview was replaced. An earlier answer may be meant for the old one.
 const TIME_TO_NOTICE: Duration = Duration::from_secs(1);

@@ -11,7 +11,7 @@ use crate::format::NewerFormat;
 use crate::report::changes::{change_lines, changes_json};
 use crate::runtime::headless::HeadlessSession;
 use crate::session::Session;
-use crate::session::actions::StoreReading;
+use crate::app::actions::StoreReading;
 
 const UNKNOWN: &str = "changes unknown";
 

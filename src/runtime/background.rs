@@ -17,8 +17,8 @@ use crate::app::event::Event;
 use crate::app::{App, HistoryState};
 use crate::history::{History, Period};
 use crate::report::history::report;
-use crate::session::effect::{Effect, ReportRequest};
-use crate::session::{ClusterEvent, ReportFormat};
+use crate::session::effect::{Effect, ReportRequest, ReportFormat};
+use crate::session::ClusterEvent;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 

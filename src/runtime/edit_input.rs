@@ -7,7 +7,7 @@ use super::state::StateDir;
 use super::user_file::read_text;
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::format::NewerFormat;
-use crate::provision::Secret;
+use crate::provision::spec::Secret;
 use crate::syntax::parse_edit_file;
 
 /// This blocks, so it must run outside the event loop.

@@ -19,7 +19,7 @@ pub mod backoff;
 pub(crate) mod backup_file;
 mod client;
 mod clipboard;
-pub mod clock;
+pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod crash;
 mod edit_input;
@@ -56,7 +56,7 @@ mod terminal_input;
 mod unmarked_paste;
 pub(crate) mod user_file;
 
-pub use appearance::{Environment, appearance_for};
+pub(crate) use appearance::{Environment, appearance_for};
 pub(crate) use background::Background;
 pub use background::{answer_history_from, answer_history_from_nodes, read_last_day};
 pub use clock::Clock;
@@ -65,7 +65,7 @@ pub use node_pool::NodePool;
 pub use provision::{EffectRunner, WizardEnding, scenario_from_spec};
 pub(crate) use screen::{MonitorSession, run};
 
-use crate::app::FaultOffer;
+use crate::app::event::FaultOffer;
 use crate::model::Text;
 use crate::sim;
 use crate::transport::SimulatedCluster;

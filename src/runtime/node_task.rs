@@ -21,7 +21,8 @@ use super::reader::NodeReader;
 use super::runs::RunRequest;
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text, access_fix};
 use crate::observe::{FeedOptions, STREAM_DEADLINE, WatcherBudget, connection_error, keepalive, watch_argv};
-use crate::session::{ClusterEvent, CommandLine};
+use crate::session::ClusterEvent;
+use crate::session::effect::CommandLine;
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport, spawn_task};
 use crate::wire::{Exit, NodeKey, Output};
 

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
 
 use lines::{AUDIT, JOURNAL, LineFile, TIMES};
-pub use writer::PendingWrite;
+pub(crate) use writer::PendingWrite;
 
 use crate::action::journal::JournalEntry;
 use crate::format::NewerFormat;
@@ -212,7 +212,7 @@ mod tests {
 
     use super::lines::FULL;
     use super::*;
-    use crate::action::TemporaryChange;
+    use crate::action::journal::TemporaryChange;
     use crate::model::Text;
 
     #[test]

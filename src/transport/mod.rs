@@ -35,16 +35,16 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::timeout;
 
 pub(crate) use folder::OwnFolder;
-pub use folder::{private_file, runtime_directory};
+pub(crate) use folder::{private_file, runtime_directory};
 pub use lanes::Lane;
 pub(crate) use lasting::{LoginFailure, NewHostKeys, close_all_kept};
 pub(crate) use logins::Borrowing;
-pub use machines::SharedMachines;
-pub use recorded::RecordedCib;
-pub use simulated::{NoSuchFault, SimulatedCluster};
+pub(crate) use machines::SharedMachines;
+pub(crate) use recorded::RecordedCib;
+pub use simulated::SimulatedCluster;
 pub use ssh::{SshOptions, SshTarget};
 pub(crate) use ssh_config::is_overridden;
-pub use ssh_config::ssh_config;
+use ssh_config::ssh_config;
 pub(crate) use sudo::{NodeSudo, Password, SudoScope, SudoTrial};
 pub(crate) use task::spawn_task;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use hatui::model::Version;
-use hatui::observe::read_cib;
-use hatui::observe::stored::switch_command;
+use hatui_model::model::Version;
+use hatui_model::observe::read_cib;
+use hatui_model::observe::stored::switch_command;
 use hatui_model::model::tools::fencing::call::{DeclaredPlug, RegisteredDevice};
 use hatui_model::model::tools::fencing::evidence::SwitchOrder;
 use hatui_test_harness::lab::{Lab, MIXED_PAIR, NODES};

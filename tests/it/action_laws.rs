@@ -9,13 +9,13 @@ mod verb_cases;
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::app::screen::Overlay;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::Overlay;
 use hatui::runtime::state::StateDir;
-use hatui::session::ClusterEvent;
-use hatui::sim::{Fault, FaultTarget, Scenario};
+use hatui_app::session::ClusterEvent;
+use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_app::text::Key;
 use hatui_test_harness::case_count;
 use hatui_test_harness::random_cib::Rng;
@@ -128,7 +128,7 @@ impl Case {
 }
 
 pub(crate) fn dialog(app: &App) -> String {
-    let page = hatui::app::pages::page(app, &Overlay::Action { scroll: 0 }, 300);
+    let page = hatui_app::app::pages::page(app, &Overlay::Action { scroll: 0 }, 300);
     page.into_iter().flat_map(|page| page.lines).map(|line| line.text() + "\n").collect()
 }
 

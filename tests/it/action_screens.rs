@@ -5,15 +5,15 @@ use std::time::Duration;
 use crate::support::golden::assert_golden;
 use crate::support::key_session::{Session, is_page_stable, stage};
 use crate::support::paint::{golden, painted};
-use hatui::action::intent::Intent;
-use hatui::action::{Danger, Outcome};
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::app::pages::page;
-use hatui::app::screen::Overlay;
-use hatui::model::NodeState;
-use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_action::action::intent::Intent;
+use hatui_action::action::{Danger, Outcome};
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_app::app::pages::page;
+use hatui_app::app::screen::Overlay;
+use hatui_model::model::NodeState;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::text::Key;
 
 const MINUTE: Duration = Duration::from_mins(1);
@@ -326,7 +326,7 @@ async fn node_failure_during_move_ends_not_done_without_undo() {
 /// Whether all copies are connected and UpToDate, and no constraint of DRBD's handler is left.
 fn is_healthy_again(app: &App) -> bool {
     let left = app.session.situation().location_ids().unwrap_or_default();
-    app.session.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync)
+    app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync)
         && !left.iter().any(|id| id.starts_with("drbd-fence-by-handler"))
 }
 

@@ -2,9 +2,10 @@
 
 use std::process::Command;
 
-use hatui::model::Text;
-use hatui::model::agents::{AgentMetadata, AgentParameter, ParameterKind};
-use hatui::observe::{read_agent_metadata, read_cib, tool_path};
+use hatui_model::model::Text;
+use hatui_model::model::tools::pacemaker::agents::{AgentMetadata, AgentParameter, ParameterKind};
+use hatui_model::observe::agents::read_agent_metadata;
+use hatui_model::observe::{read_cib, tool_path};
 use hatui_test_harness::require_command;
 
 /// Parameters whose summary speaks of a secret, although they hold none.

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use crate::support::reports::why_text;
-use hatui::app::App;
-use hatui::model::ResourceId;
-use hatui::report::{TextOptions, text};
+use hatui_app::app::App;
+use hatui_model::model::ResourceId;
+use hatui_ui::report::{TextOptions, text};
 use hatui::runtime::state::StateDir;
-use hatui::sim::{Fault, FaultTarget, Scenario};
-use hatui::wire::Argv;
+use hatui_sim::{Fault, FaultTarget, Scenario};
+use hatui_base::wire::Argv;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
 

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::app::App;
+use hatui_app::app::App;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui::sim::{Scenario, Sim};
+use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui::wire::Stamp;
+use hatui_base::wire::Stamp;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
 use regex::Regex;

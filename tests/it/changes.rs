@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::action::Outcome;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::wire::Argv;
+use hatui_action::action::Outcome;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 
 use crate::support::key_session::{Session, is_page_stable, stage};

@@ -2,7 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use hatui::observe::{read_cib, read_cib_piece, read_fence_setup, without_secrets};
+use hatui_model::observe::{read_cib, read_cib_piece, read_fence_setup};
+use hatui_base::secrets::without_secrets;
 use hatui_model::model::tools::cib::{CibChange, CibDocument, CibXml, SetKind, SettingOrigin, changes};
 
 fn files(folder: &Path) -> Vec<PathBuf> {
@@ -113,7 +114,7 @@ fn fence_device_has_the_agent_and_targets_of_its_template() {
     );
     let device = setup.unwrap().devices.remove(0);
     assert_eq!(device.agent.as_str(), "fence_apc");
-    assert_eq!(device.targets.unwrap(), ["monkey", "turkey"].map(hatui::model::NodeName::new));
+    assert_eq!(device.targets.unwrap(), ["monkey", "turkey"].map(hatui_model::model::NodeName::new));
 }
 
 #[test]

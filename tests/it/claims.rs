@@ -3,13 +3,13 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::forecast::whatif::{self, Question};
-use hatui::model::{NodeName, ResourceId};
-use hatui::report;
-use hatui::sequence::departure::gate_obstacles;
-use hatui::ui::Appearance;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_action::forecast::whatif::{self, Question};
+use hatui_model::model::{NodeName, ResourceId};
+use hatui_ui::report;
+use hatui_action::sequence::departure::gate_obstacles;
+use hatui_ui::ui::Appearance;
 use hatui_app::session::QueryKind;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
@@ -98,13 +98,13 @@ async fn what_if(session: &mut Session, kind: QueryKind, question: Question) -> 
 }
 
 async fn preview(session: &mut Session, action: &str) -> Value {
-    let Ok(intent) = hatui::syntax::parse(action, session.app.session.situation()) else { return Value::Null };
+    let Ok(intent) = hatui_action::syntax::parse(action, session.app.session.situation()) else { return Value::Null };
     for effect in session.app.preview_action(&intent) {
         session.perform(effect);
     }
     let is_over = |app: &App| matches!(stage(app), Some(Stage::Ready { .. } | Stage::Refused { .. }));
     session.until(action, LIMIT, is_over).await;
-    serde_json::from_str(&hatui::report::plan_json(&session.app.session, None)).unwrap()
+    serde_json::from_str(&hatui_ui::report::plan_json(&session.app.session, None)).unwrap()
 }
 
 async fn why(session: &mut Session, service: &str) -> String {

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::app::actions::Stage;
-use hatui::app::command::KEYS;
-use hatui::app::event::{Event, Hit};
-use hatui::app::screen::Overlay;
-use hatui::ui::Appearance;
-use hatui::ui::hits::HitMap;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::command::KEYS;
+use hatui_app::app::event::{Event, Hit};
+use hatui_app::app::screen::Overlay;
+use hatui_ui::ui::Appearance;
+use hatui_ui::ui::hits::HitMap;
 use hatui_app::text::Key;
 
 use crate::config_pages::{expect, type_keys};

@@ -3,12 +3,11 @@
 use std::sync::OnceLock;
 
 use crate::support::world::World;
-use hatui::action::catalog::plan;
-use hatui::action::intent::Intent;
-use hatui::model::{DrbdName, NodeName, ResourceId, Text};
-use hatui::situation::operands::{ResyncAtStop, StackTask};
-use hatui::situation::{ActionTarget, DrbdTask, FenceAction, Switch};
-use hatui::syntax::{SyntaxError, completions, parse};
+use hatui_action::action::catalog::plan;
+use hatui_action::action::intent::Intent;
+use hatui_model::model::{DrbdName, NodeName, ResourceId, Text};
+use hatui_action::situation::{ActionTarget, DrbdTask, FenceAction, Switch, ResyncAtStop, StackTask};
+use hatui_action::syntax::{SyntaxError, completions, parse};
 use proptest::prelude::*;
 
 fn id(id: &str) -> ResourceId {
@@ -139,10 +138,10 @@ fn every_command_has_its_intent() {
 fn every_intent_has_a_command_to_paste() {
     let world = World::named("two nodes with DRBD 9, healthy");
     for (_, intent) in table() {
-        let command = hatui::syntax::to_command(&intent, world.situation()).unwrap_or_default();
+        let command = hatui_action::syntax::to_command(&intent, world.situation()).unwrap_or_default();
         assert_eq!(parse(&command, world.situation()), Ok(intent));
     }
-    assert_eq!(hatui::syntax::to_command(&move_to("web", "on"), world.situation()), None);
+    assert_eq!(hatui_action::syntax::to_command(&move_to("web", "on"), world.situation()), None);
 }
 
 #[test]
@@ -181,7 +180,7 @@ fn errors_include_the_usage() {
     let error = |command: &str| parse(command, world.situation()).expect_err(command).to_string();
     assert_eq!(error("make coffee"), "unknown command");
     assert_eq!(error(""), "unknown command");
-    let usage = hatui::syntax::nearest("constraint colocation web with store").unwrap();
+    let usage = hatui_action::syntax::nearest("constraint colocation web with store").unwrap();
     assert!(usage.starts_with("constraint colocation add "), "{usage}");
     assert_eq!(error("resource move"), "missing argument: RESOURCE; usage: resource move RESOURCE [NODE]");
     assert_eq!(

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, Event};
-use hatui::observe::read_cib;
-use hatui::session::ClusterEvent;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::Exit;
+use hatui_app::app::actions::Stage;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::Event;
+use hatui_model::observe::read_cib;
+use hatui_app::session::ClusterEvent;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::Exit;
 use hatui_app::text::Key;
 use hatui_model::model::tools::listing::differences;
 

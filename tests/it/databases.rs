@@ -4,16 +4,15 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
 
-use hatui::action::intent::Intent;
-use hatui::action::plan::ActionPlan;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::model::Verdict;
-use hatui::session::ClusterEvent;
-use hatui::sim::Scenario;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::Argv;
-use hatui_app::session::CheckScope;
+use hatui_action::action::intent::Intent;
+use hatui_action::action::plan::ActionPlan;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_model::model::Verdict;
+use hatui_sim::Scenario;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::Argv;
+use hatui_app::session::{CheckScope, ClusterEvent};
 use hatui_app::text::Key;
 use serde_json::Value;
 
@@ -42,7 +41,7 @@ async fn ask(session: &mut Session) {
 }
 
 async fn previewed(session: &mut Session, action: &str) -> ActionPlan {
-    let intent: Intent = hatui::syntax::parse(action, session.app.session.situation()).unwrap();
+    let intent: Intent = hatui_action::syntax::parse(action, session.app.session.situation()).unwrap();
     for effect in session.app.preview_action(&intent) {
         session.perform(effect);
     }

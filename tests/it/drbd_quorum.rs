@@ -3,13 +3,12 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::action::catalog::plan;
-use hatui::forecast::preview::Preview;
-use hatui::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
-use hatui::model::NodeName;
-use hatui::situation::RemarkLevel;
-use hatui::situation::remark::Remark;
-use hatui::syntax::parse;
+use hatui_action::action::catalog::plan;
+use hatui_action::forecast::preview::Preview;
+use hatui_action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
+use hatui_model::model::NodeName;
+use hatui_action::situation::remark::{Remark, RemarkLevel};
+use hatui_action::syntax::parse;
 use hatui_app::session::QueryKind;
 
 use crate::previews::short_simulations::preview_output;

@@ -2,16 +2,15 @@
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::model::Text;
+use hatui_app::app::App;
+use hatui_model::model::Text;
 use hatui::runtime::state::StateDir;
-use hatui::sequence::drill::DrillFault;
-use hatui::sequence::drill::client::ClientChoice;
-use hatui::session::ClusterEvent;
-use hatui::sim::{Fault, FaultTarget, Scenario};
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::Argv;
-use hatui_app::session::WantedClient;
+use hatui_action::sequence::drill::DrillFault;
+use hatui_action::sequence::drill::client::ClientChoice;
+use hatui_sim::{Fault, FaultTarget, Scenario};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::Argv;
+use hatui_app::session::{WantedClient, ClusterEvent};
 use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 

@@ -14,16 +14,16 @@ use crate::support::world::World;
 use actions::{ACTIONS, ActionCase, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
-use hatui::action::catalog::plan;
-use hatui::action::{Execution, ExecutionOrder};
-use hatui::forecast::preview::Preview;
-use hatui::syntax::parse;
-use hatui::wire::Exit;
+use hatui_action::action::catalog::plan;
+use hatui_action::action::{Execution, ExecutionOrder};
+use hatui_action::forecast::preview::Preview;
+use hatui_action::syntax::parse;
+use hatui_base::wire::Exit;
 
 /// The report as text.
 fn report_text(report: &Report) -> String {
     let mut text = format!("  {} after {} s", report.verdict.outcome.word(), report.verdict.took.as_secs());
-    if let hatui::action::Outcome::Moved(moved) = &report.verdict.outcome {
+    if let hatui_action::action::Outcome::Moved(moved) = &report.verdict.outcome {
         for change in moved {
             let _ = write!(text, "; {change}");
         }
@@ -39,7 +39,7 @@ fn report_text(report: &Report) -> String {
     }
     let _ = writeln!(text, "    ran: {}", if ran.is_empty() { "nothing".to_owned() } else { ran.join(", ") });
     if !report.left.is_empty() {
-        let left: Vec<String> = report.left.iter().map(hatui::action::TemporaryChange::description).collect();
+        let left: Vec<String> = report.left.iter().map(hatui_action::action::journal::TemporaryChange::description).collect();
         let _ = writeln!(text, "    left: {}", left.join(", "));
     }
     text
@@ -66,15 +66,15 @@ fn assert_invariants(action: &str, fault: Fault, step: usize, report: &Report) {
     // A constraint that still exists is in the journal.
     assert!(!report.lease_exists || reported || action == "move-for-good", "constraint left without a note: {what}");
     // If something had changed since the preview, nothing was run.
-    if matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_)) {
+    if matches!(report.verdict.outcome, hatui_action::action::Outcome::Moved(_)) {
         assert!(report.ran.is_empty(), "command run after a change: {what}");
     }
     // What did not take effect was not undone either.
     let has = |text: &str| report.verdict.notes.iter().any(|note| note.contains(text));
     assert!(!has("it did not take effect") || !has("temporary changes were undone"), "contradiction: {what}");
     // Every verdict except a full success has a note.
-    let moved = matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_));
-    let done = report.verdict.outcome == hatui::action::Outcome::Done;
+    let moved = matches!(report.verdict.outcome, hatui_action::action::Outcome::Moved(_));
+    let done = report.verdict.outcome == hatui_action::action::Outcome::Done;
     assert!(done || moved || !report.verdict.notes.is_empty(), "no cause given: {what}");
     // A service that is down against the preview is the first note, and a failure.
     if has("unexpected: ") {
@@ -110,7 +110,7 @@ fn every_plan_succeeds_without_a_fault() {
             continue;
         }
         let report = drive(action, Fault::None, 0);
-        assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{}: {:?}", action.name, report.verdict);
+        assert_eq!(report.verdict.outcome, hatui_action::action::Outcome::Done, "{}: {:?}", action.name, report.verdict);
         assert_eq!(report.ran.len(), action.steps.len(), "{}", action.name);
         assert!(report.left.is_empty(), "{}", action.name);
     }
@@ -136,12 +136,12 @@ fn two_node_online_succeeds_with_or_without_epoch_change() {
     };
     for fault in [Fault::None, Fault::EpochStays] {
         let report = drive(&action, fault, 0);
-        assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{fault:?}: {:?}", report.verdict);
+        assert_eq!(report.verdict.outcome, hatui_action::action::Outcome::Done, "{fault:?}: {:?}", report.verdict);
         assert_eq!(report.ran.len(), 2, "{fault:?}");
     }
     // A change by others is still detected.
     let report = drive(&action, Fault::ConfigurationMovesBefore, 1);
-    assert_eq!(report.verdict.outcome, hatui::action::Outcome::NotDone, "{:?}", report.verdict);
+    assert_eq!(report.verdict.outcome, hatui_action::action::Outcome::NotDone, "{:?}", report.verdict);
     assert_eq!(report.ran.len(), 1);
 }
 

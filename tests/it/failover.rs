@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui::app::App;
-use hatui::forecast::whatif::Outlook;
-use hatui::model::Verdict;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::Argv;
+use hatui_app::app::App;
+use hatui_action::forecast::whatif::Outlook;
+use hatui_model::model::Verdict;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::Argv;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::Key;
 use serde_json::Value;
@@ -30,7 +30,7 @@ pub(crate) async fn with_check(mut session: Session) -> Session {
 }
 
 pub(crate) fn status(app: &App) -> Value {
-    serde_json::from_str(&hatui::report::json(app.session.live(), None, true, app.session.now())).unwrap()
+    serde_json::from_str(&hatui_ui::report::json(app.session.live(), None, true, app.session.now())).unwrap()
 }
 
 async fn wait(session: &mut Session, what: &str, wanted: impl Fn(&App) -> bool) {

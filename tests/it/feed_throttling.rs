@@ -1,11 +1,10 @@
 //! In a large cluster one node of a partition sends documents, the others the versions of their CIBs only.
 
-use hatui::app::App;
-use hatui::app::event::Effect;
-use hatui::model::{Cluster, Feed};
-use hatui::session::ClusterEvent;
-use hatui::wire::{Exit, NodeKey, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_app::app::App;
+use hatui_app::session::effect::Effect;
+use hatui_model::model::{Cluster, Feed};
+use hatui_base::wire::{Exit, NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 
 const NONCE: &str = "0123456789abcdef";
 /// 500 instances on four nodes.

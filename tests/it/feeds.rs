@@ -4,15 +4,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::support::paint;
-use hatui::app::App;
-use hatui::model::{
-    Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
-    NodeState, PeerVolume, Severity, Text, Verdict,
-};
-use hatui::observe::decode::Decoded;
-use hatui::observe::{FeedDecoder, RawOutput, read_preview};
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::{NodeKey, Stamp};
+use hatui_app::app::App;
+use hatui_model::model::{Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState, PeerVolume, Text, Verdict, NodeConnection};
+use hatui_model::model::cluster::findings::Severity;
+use hatui_model::observe::{FeedDecoder, RawOutput, read_preview, Decoded};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
 use hatui_model::model::reports::observation::{Observation, Observed};
 

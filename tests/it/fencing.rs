@@ -5,12 +5,12 @@ use std::time::Duration;
 use crate::support::golden::assert_golden;
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui::action::OutagePhase;
-use hatui::app::App;
-use hatui::app::pages::page;
-use hatui::model::NodeName;
-use hatui::observe::read_fence_setup;
-use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_action::action::OutagePhase;
+use hatui_app::app::App;
+use hatui_app::app::pages::page;
+use hatui_model::model::NodeName;
+use hatui_model::observe::read_fence_setup;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::text::{Key, Line};
 
 fn page_text(app: &App) -> String {

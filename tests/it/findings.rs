@@ -38,12 +38,12 @@ fn every_case_has_exactly_its_findings() {
         differ("findings", &case.findings, &outcome.findings);
         if let Some(fix) = &case.fix {
             let steps: Vec<String> =
-                outcome.raw.iter().flat_map(hatui::model::Finding::fix).map(|step| step.to_string()).collect();
+                outcome.raw.iter().flat_map(hatui_model::model::Finding::fix).map(|step| step.to_string()).collect();
             if !steps.contains(fix) {
                 differ("fix", std::slice::from_ref(fix), &steps);
             }
         }
-        let steps = outcome.raw.iter().flat_map(hatui::model::Finding::fix).map(|step| step.to_string());
+        let steps = outcome.raw.iter().flat_map(hatui_model::model::Finding::fix).map(|step| step.to_string());
         let with_keys: Vec<_> = steps.filter(|step| step.contains("press ") || step.starts_with(':')).collect();
         differ("keys of the screen in a text", &[], &with_keys);
         if let Some(log) = &case.log {

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::app::{App, Pane, Subject};
-use hatui::model::{Group, Item, NodeName, PacemakerStatus, Primitive, ResourceId, Role};
+use hatui_app::app::{App, Pane, Subject};
+use hatui_model::model::{Group, Item, NodeName, PacemakerStatus, Primitive, ResourceId, Role};
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
 

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::app::screen::Overlay;
-use hatui::sim::{Scenario, Sim};
-use hatui::ui::Appearance;
-use hatui::wire::{Argv, RunId, Stamp};
+use hatui_app::app::screen::Overlay;
+use hatui_sim::{Scenario, Sim};
+use hatui_ui::ui::Appearance;
+use hatui_base::wire::{Argv, RunId, Stamp};
 use hatui_app::text::Key;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
@@ -59,7 +59,7 @@ fn last_downtime(session: &mut Session) -> Option<String> {
 async fn times(session: &mut Session) -> Vec<String> {
     session.press(&[Key::Char('T')]);
     watch(session, 2).await;
-    let page = hatui::app::pages::page(&session.app, &Overlay::Times { scroll: 0 }, 120).unwrap();
+    let page = hatui_app::app::pages::page(&session.app, &Overlay::Times { scroll: 0 }, 120).unwrap();
     session.press(&[Key::Esc]);
     page.lines.iter().rev().skip(1).rev().map(hatui_app::text::Line::text).collect()
 }

@@ -3,10 +3,11 @@
 use std::fmt::Write;
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::event::{Effect, Event, Mouse};
-use hatui::sim::{Scenario, Sim};
-use hatui::ui::{self, Appearance, Symbols, Theme};
+use hatui_app::app::App;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::{Event, Mouse};
+use hatui_sim::{Scenario, Sim};
+use hatui_ui::ui::{self, Appearance, Symbols, Theme};
 use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 

@@ -2,21 +2,21 @@
 
 use std::time::Duration;
 
-use hatui::action::TemporaryChange;
-use hatui::action::intent::Intent;
-use hatui::action::journal::JournalEntry;
-use hatui::app::event::{Effect, Event, NodeJob};
-use hatui::app::screen::Overlay;
-use hatui::app::{App, KeyTarget};
-use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
-use hatui::observe::FeedOptions;
+use hatui_action::action::intent::Intent;
+use hatui_action::action::journal::{JournalEntry, TemporaryChange};
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::{Overlay, KeyTarget};
+use hatui_app::app::App;
+use hatui_model::model::{Contact, NodeName, ResourceId, Role, Text};
+use hatui_model::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
-use hatui::session::ClusterEvent;
+use hatui_app::session::ClusterEvent;
 use hatui::transport::Transport;
-use hatui::wire::{Argv, Exit, NodeKey, RunId};
+use hatui_base::wire::{Argv, Exit, NodeKey, RunId};
 use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
@@ -264,7 +264,7 @@ async fn restart_never_starts_what_somebody_has_stopped_meanwhile() {
         begin(&mut session, &Intent::Restart(web())).await;
         session.until("the stop", MINUTE, |app| !runs(app, "web-app", "ha-node-1")).await;
         let stop = ["-r", "web", "--meta", "-p", "target-role", "-v", "Stopped"];
-        session.run_on_first_node(hatui::wire::Argv::new("crm_resource").args(stop));
+        session.run_on_first_node(hatui_base::wire::Argv::new("crm_resource").args(stop));
         if is_killed {
             session.pass(Duration::from_millis(200)).await;
             session = session.kill_and_restart(StateDir::nowhere());
@@ -283,7 +283,7 @@ async fn open_result_names_a_service_that_has_gone_down_since() {
     begin(&mut session, &Intent::Restart(web())).await;
     session.until("the result", MINUTE, |app| crate::action_laws::dialog(app).contains(": done in")).await;
     session.demo.with_sim(|sim| (0..2).for_each(|node| sim.break_configuration(node, "web-app")));
-    let crash = hatui::sim::Fault { what: hatui::sim::FaultTarget::Resource("web-app".into()), repairs: false };
+    let crash = hatui_sim::Fault { what: hatui_sim::FaultTarget::Resource("web-app".into()), repairs: false };
     session.demo.with_sim(|sim| sim.inject(&crash));
     session.pass(MINUTE).await;
     let dialog = crate::action_laws::dialog(&session.app);
@@ -359,9 +359,9 @@ async fn quitting_before_the_first_command_changes_nothing() {
         session.perform(effect);
     }
     session
-        .until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui::app::actions::Stage::Ready { .. })))
+        .until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui_app::app::actions::Stage::Ready { .. })))
         .await;
-    let name = stage(&session.app).and_then(hatui::app::actions::Stage::plan).unwrap().confirmation.name.clone();
+    let name = stage(&session.app).and_then(hatui_app::app::actions::Stage::plan).unwrap().confirmation.name.clone();
     for effect in session.app.confirm_action(&name, true) {
         session.perform(effect);
     }
@@ -379,8 +379,8 @@ async fn without_a_journal_entry_the_command_is_not_run() {
         session.perform(effect);
     }
     session.run_until_verdict("the restart").await;
-    let Some(hatui::app::actions::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
-    assert_eq!(verdict.outcome, hatui::action::Outcome::NotDone);
+    let Some(hatui_app::app::actions::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
+    assert_eq!(verdict.outcome, hatui_action::action::Outcome::NotDone);
     let notes = verdict.notes.join("\n");
     assert!(notes.contains("the journal in ") && notes.contains("nothing was changed"), "{notes}");
     assert_eq!(target(&session.app, "web-ip"), None);
@@ -479,9 +479,9 @@ fn interrupted_run_command_undoes_temporary_changes() {
         assert!(output.contains("interrupted: cancelling"), "{signal}: {output}");
         // hatui does not wait until the resource runs again.
         let (expected, outcome) = if output.contains("result unknown") {
-            ("nothing left over", hatui::action::Outcome::Unknown)
+            ("nothing left over", hatui_action::action::Outcome::Unknown)
         } else {
-            ("temporary changes were undone", hatui::action::Outcome::Cancelled)
+            ("temporary changes were undone", hatui_action::action::Outcome::Cancelled)
         };
         assert!(output.contains(expected), "{signal}: {output}");
         assert_eq!(code, Some(i32::from(outcome.exit_code())), "{signal}: {output}");
@@ -525,7 +525,7 @@ async fn demotion_persists_until_undo() {
         promoted
     };
     begin(&mut session, &Intent::Demote(store.clone())).await;
-    let over = |app: &App| matches!(stage(app), Some(hatui::app::actions::Stage::Over { .. }));
+    let over = |app: &App| matches!(stage(app), Some(hatui_app::app::actions::Stage::Over { .. }));
     session.until("the verdict", 5 * MINUTE, over).await;
     assert!(!promoted(&session.app));
     // The verdict is still available if the page was closed just before the end.

@@ -3,16 +3,16 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::app::App;
-use hatui::model::Verdict;
-use hatui::report::check::{self, CheckOptions};
-use hatui::report::metrics;
+use hatui_app::app::App;
+use hatui_model::model::Verdict;
+use hatui_ui::report::check::CheckOptions;
+use hatui_ui::report::{metrics, check};
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui::sim::{FencePlatform, Scenario, Sim};
+use hatui_sim::{FencePlatform, Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui::ui::Appearance;
-use hatui::wire::Argv;
+use hatui_ui::ui::Appearance;
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 use serde_json::Value;
 

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::model::Verdict;
-use hatui::report::metrics;
-use hatui::sim::Scenario;
-use hatui::wire::Argv;
+use hatui_model::model::Verdict;
+use hatui_ui::report::metrics;
+use hatui_sim::Scenario;
+use hatui_base::wire::Argv;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
 

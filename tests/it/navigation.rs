@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::app::actions::Stage;
-use hatui::app::command::{Command, HelpGroup, KEYS, KeyPage};
-use hatui::app::{App, Pane};
-use hatui::ui::{self, Appearance};
+use hatui_app::app::actions::Stage;
+use hatui_app::app::command::{Command, HelpGroup, KEYS, KeyPage};
+use hatui_app::app::{App, Pane};
+use hatui_ui::ui::{self, Appearance};
 use hatui_app::text::Key;
 
 use crate::config_pages::{expect, type_keys};

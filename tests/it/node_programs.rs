@@ -3,8 +3,9 @@
 use std::io::Write as _;
 use std::process::Stdio;
 
-use hatui::observe::{files_argv, logs_argv, node_program, power_command, read_cib, read_files};
-use hatui::wire::Argv;
+use hatui_model::observe::{files_argv, logs_argv, node_program, read_cib, read_files};
+use hatui_model::observe::stored::power::power_command;
+use hatui_base::wire::Argv;
 use hatui_parsers::cib::SECRET_WORDS;
 use hatui_parsers::history::{meaning, secret_pattern};
 use hatui_test_harness::Sandbox;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::wire::Argv;
+use hatui_base::wire::Argv;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use hatui::session::CheckScope;
-use hatui::sim::{Scenario, Sim};
-use hatui::wire::{Argv, Stamp};
+use hatui_app::session::CheckScope;
+use hatui_sim::{Scenario, Sim};
+use hatui_base::wire::{Argv, Stamp};
 
 use crate::drill::{text, until_shown};
 use crate::support::key_session::Session;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use crate::support::world::World;
-use hatui::app::App;
-use hatui::app::event::Event;
-use hatui::app::screen::Overlay;
-use hatui::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict};
-use hatui::wire::{NodeKey, Stamp};
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::Overlay;
+use hatui_model::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict};
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
 use hatui_model::model::cluster::headline::headline;

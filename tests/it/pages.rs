@@ -7,13 +7,13 @@ use crate::support::golden::assert_golden;
 use crate::support::hostile;
 use crate::support::replicated::{change_connection, replicated};
 use crate::support::situations::{Situation, all, named};
-use hatui::app::pages::page;
-use hatui::app::screen::Overlay;
-use hatui::app::{App, Pane, Subject};
-use hatui::model::*;
-use hatui::session::ClusterEvent;
-use hatui::wire::{Exit, NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, CommandLine};
+use hatui_app::app::pages::page;
+use hatui_app::app::screen::Overlay;
+use hatui_app::app::{App, Pane, Subject};
+use hatui_model::model::*;
+use hatui_base::wire::{Exit, NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::session::effect::CommandLine;
 use hatui_app::text::{Page, Tone};
 use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::tools::pacemaker::tree::ResourcePath;
@@ -369,7 +369,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
         golden!(format!("help-{width}"), page);
         let text = page_text(&page);
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        for entry in hatui::app::command::KeyPage::Any.entries().iter().filter(|entry| entry.word != "break") {
+        for entry in hatui_app::app::command::KeyPage::Any.entries().iter().filter(|entry| entry.word != "break") {
             assert!(text.contains(entry.doc) || width >= 100, "{}", entry.word);
             for key in entry.keys {
                 assert!(text.contains(&key.label()), "{} of {}", key.label(), entry.word);
@@ -532,7 +532,7 @@ fn details_of_missing_subject_show_notice() {
         Subject::Partition(9),
         Subject::Link(9, nowhere.clone(), nowhere),
         Subject::Happening(9999),
-        Subject::Finding(FindingKey { rule: hatui::model::Rule::NoQuorum, subject: "cluster".into() }),
+        Subject::Finding(FindingKey { rule: hatui_model::model::Rule::NoQuorum, subject: "cluster".into() }),
     ];
     for subject in subjects {
         let text = page_text(&show(&app, &details(subject.clone()), 78));

@@ -4,14 +4,14 @@ mod evidence;
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::event::Event;
-use hatui::app::screen::Overlay;
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::Overlay;
 use hatui::runtime::state::StateDir;
-use hatui::session::ClusterEvent;
-use hatui::sim::{Fault, FaultTarget, Scenario};
-use hatui::ui::Appearance;
-use hatui::wire::Argv;
+use hatui_app::session::ClusterEvent;
+use hatui_sim::{Fault, FaultTarget, Scenario};
+use hatui_ui::ui::Appearance;
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 
 use crate::support::key_session::Session;
@@ -26,7 +26,7 @@ const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.t
 /// The page, with single spaces.
 pub(crate) fn page(app: &App) -> String {
     let lines =
-        hatui::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 200).into_iter().flat_map(|page| page.lines);
+        hatui_app::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 200).into_iter().flat_map(|page| page.lines);
     lines.map(|line| line.text()).collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 

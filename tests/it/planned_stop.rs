@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::model::Verdict;
+use hatui_model::model::Verdict;
 use hatui::runtime::state::StateDir;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::Argv;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::Argv;
 use hatui_app::text::{Key, clock};
 
 use crate::support::key_session::Session;

@@ -7,20 +7,20 @@ use std::time::Duration;
 
 use crate::support::golden::assert_golden;
 use crate::support::world::{NodeData, World};
-use hatui::action::catalog::plan;
-use hatui::action::plan::{ActionPlan, Undo};
-use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, StepNode, TemporaryChange};
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, Event};
-use hatui::forecast::preview::PreviewStep;
-use hatui::model::{Cluster, Contact, Dc, Feed, RingId};
-use hatui::session::ClusterEvent;
-use hatui::situation::RemarkLevel;
-use hatui::situation::remark::Refusal;
-use hatui::syntax::parse;
-use hatui::wire::{Exit, NodeKey};
-use hatui_app::session::ClusterKind;
+use hatui_action::action::catalog::plan;
+use hatui_action::action::plan::{ActionPlan, Undo, ActionStep, Guard, PreviewRequest, StepNode};
+use hatui_action::action::Danger;
+use hatui_action::action::journal::TemporaryChange;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::Event;
+use hatui_action::forecast::preview::PreviewStep;
+use hatui_model::model::{Cluster, Contact, Dc, Feed, RingId};
+use hatui_action::situation::remark::{Refusal, RemarkLevel};
+use hatui_action::syntax::parse;
+use hatui_base::wire::{Exit, NodeKey};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
 
@@ -33,7 +33,7 @@ fn level(level: RemarkLevel) -> &'static str {
     }
 }
 
-fn write_remark(text: &mut String, remark: &hatui::situation::remark::Remark) {
+fn write_remark(text: &mut String, remark: &hatui_action::situation::remark::Remark) {
     let fix = remark.fix.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
     let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.text);
 }
@@ -48,14 +48,14 @@ fn write_step(text: &mut String, number: usize, step: &ActionStep, plan: &Action
     let guard = match &step.guard {
         Guard::Unchanged(facts) => format!("if {} facts are unchanged", facts.len()),
         Guard::Holds(states) => {
-            let states: Vec<String> = states.iter().map(hatui::action::Expect::description).collect();
+            let states: Vec<String> = states.iter().map(hatui_action::action::Expect::description).collect();
             if states.is_empty() { "always".to_owned() } else { format!("if {}", states.join("; ")) }
         }
         Guard::Always => "always".to_owned(),
     };
     let bumps = if step.bumps == 0 { String::new() } else { format!(", epoch +{}", step.bumps) };
     let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", step.deadline.as_secs());
-    let effect: Vec<String> = step.effect.iter().map(hatui::action::Expect::description).collect();
+    let effect: Vec<String> = step.effect.iter().map(hatui_action::action::Expect::description).collect();
     let _ = writeln!(text, "       effect: {}", effect.join("; "));
     if let Some(left) = &step.leaves {
         let before = match left {
@@ -70,7 +70,7 @@ fn write_step(text: &mut String, number: usize, step: &ActionStep, plan: &Action
         let _ = writeln!(text, "       undoes the temporary change");
     }
     if let Some(wait) = &step.wait {
-        let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::description).collect();
+        let until: Vec<String> = wait.until.iter().map(hatui_action::action::Expect::description).collect();
         let _ =
             writeln!(text, "       waits {} ({} s): {}", wait.description, wait.at_most.as_secs(), until.join("; "));
         let _ = writeln!(text, "       after a cancel: {}", wait.cancel_leaves);
@@ -107,7 +107,7 @@ fn plan_text(plan: &ActionPlan) -> String {
     for (at, item) in plan.steps.iter().enumerate() {
         write_step(&mut text, at + 1, item, plan);
     }
-    let expected: Vec<String> = plan.expected.iter().map(hatui::action::Expect::description).collect();
+    let expected: Vec<String> = plan.expected.iter().map(hatui_action::action::Expect::description).collect();
     let _ = writeln!(text, "  expected: {}", expected.join("; "));
     let _ = writeln!(text, "  preview: {}", preview(&plan.request));
     let undo = match &plan.undo {

@@ -14,13 +14,14 @@ use std::fmt::Write as _;
 
 use crate::support::golden::assert_golden;
 use crate::support::world::World;
-use hatui::action::Danger;
-use hatui::action::catalog::plan;
-use hatui::action::plan::ActionPlan;
-use hatui::forecast::preview::{Preview, phrase};
-use hatui::model::{Item, Role};
-use hatui::situation::{RemarkLevel, Situation};
-use hatui::syntax::parse;
+use hatui_action::action::Danger;
+use hatui_action::action::catalog::plan;
+use hatui_action::action::plan::ActionPlan;
+use hatui_action::forecast::preview::{Preview, phrase};
+use hatui_model::model::{Item, Role};
+use hatui_action::situation::remark::RemarkLevel;
+use hatui_action::situation::Situation;
+use hatui_action::syntax::parse;
 
 /// The plan after its preview, as text.
 fn preview_text(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> String {
@@ -42,7 +43,7 @@ fn preview_text(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) 
         let fix = remark.fix.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
         let _ = writeln!(text, "    {level}: {}{fix}", remark.text);
     }
-    let phrases = |changes: &[hatui::model::Change]| changes.iter().map(phrase).collect::<Vec<_>>().join("; ");
+    let phrases = |changes: &[hatui_model::model::Change]| changes.iter().map(phrase).collect::<Vec<_>>().join("; ");
     let _ = writeln!(text, "  first: {}", phrases(preview.changes()));
     if let Some(cleared) = &preview.cleared {
         let _ = writeln!(text, "  then: {}", phrases(cleared.changes.as_deref().unwrap_or_default()));

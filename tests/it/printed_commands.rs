@@ -4,7 +4,7 @@ use std::path::Path;
 
 use hatui::cli::command::CliCommand;
 use hatui::commands::parse_command_line;
-use hatui::syntax::{parse, parse_edit_file};
+use hatui_action::syntax::{parse, parse_edit_file};
 use regex::Regex;
 
 use crate::support::world::World;

@@ -11,13 +11,12 @@ mod tutorial;
 
 use crate::support::provision_fixtures;
 use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, Probe};
+use hatui_provision::spec::Spec;
+use hatui_provision::{Facts, Probe, plan};
 
 /// The plan as the user sees it.
 fn plan_text(spec: &Spec, facts: &Facts) -> String {
-    hatui::report::provision::provision_text(spec, facts, &plan(spec, facts))
+    hatui_ui::report::provision::provision_text(spec, facts, &plan(spec, facts))
 }
 
 #[test]

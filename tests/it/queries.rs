@@ -3,13 +3,13 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::event::{Effect, Event, NodeJob};
+use hatui_app::app::App;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::app::event::Event;
 use hatui::runtime::state::StateDir;
-use hatui::session::ClusterEvent;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::{Argv, Exit};
-use hatui_app::session::CheckScope;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::{Argv, Exit};
+use hatui_app::session::{CheckScope, ClusterEvent};
 use hatui_app::text::Key;
 use hatui_test_harness::{TempFolder, secrets};
 

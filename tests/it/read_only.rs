@@ -5,16 +5,16 @@ use std::process::Command as Process;
 
 use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
-use hatui::action::TemporaryChange;
-use hatui::action::journal::JournalEntry;
-use hatui::app::command::{Command, HelpGroup, KeyPage};
-use hatui::app::event::{Effect, Event, Hit, Mouse};
-use hatui::app::pages::page;
-use hatui::app::screen::Overlay;
-use hatui::app::{App, completions};
-use hatui::model::Text;
-use hatui::session::ClusterEvent;
-use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_action::action::journal::{JournalEntry, TemporaryChange};
+use hatui_app::app::command::{Command, HelpGroup, KeyPage};
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::{Event, Hit, Mouse};
+use hatui_app::app::pages::page;
+use hatui_app::app::screen::Overlay;
+use hatui_app::app::{App, completions};
+use hatui_model::model::Text;
+use hatui_app::session::ClusterEvent;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::text::Key;
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };

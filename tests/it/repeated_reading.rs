@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::wire::Stamp;
+use hatui_base::wire::Stamp;
 use hatui_history::collect::{Collector, KnownBlocks, argv};
 use hatui_history::{CibVersions, History, Period, Records};
 use jiff::tz::TimeZone;

@@ -11,10 +11,11 @@ use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations::{all, named};
 use crate::support::{hostile, paint, situations};
-use hatui::app::event::Hit;
-use hatui::app::{App, MIN_SIZE, Pane, Subject};
-use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Text};
-use hatui::ui::{self, Appearance, Symbols, Theme};
+use hatui_app::app::event::Hit;
+use hatui_app::app::{App, Pane, Subject};
+use hatui_app::app::screen::MIN_SIZE;
+use hatui_model::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Text};
+use hatui_ui::ui::{self, Appearance, Symbols, Theme};
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
 use ratatui::buffer::{Buffer, Cell};
@@ -141,7 +142,7 @@ fn the_keys_of_the_footer_can_be_clicked() {
     let buffer = painted(&mut app, DARK, 120, 30);
     let footer = paint::row(&buffer, 29);
     for (word, command) in
-        [("q quit", hatui::app::command::Command::Quit), ("? help", hatui::app::command::Command::Help)]
+        [("q quit", hatui_app::app::command::Command::Quit), ("? help", hatui_app::app::command::Command::Help)]
     {
         let at = footer.find(word).expect("the word is there");
         assert_eq!(ui::hits::hit(&app, &DARK, u16::try_from(at).expect("small"), 29), Hit::Footer(command));

@@ -2,21 +2,21 @@
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::event::{Effect, Event, NodeJob};
-use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
-use hatui::observe::FeedOptions;
+use hatui_app::app::App;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::app::event::Event;
+use hatui_model::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
+use hatui_model::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::once;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool, fault_offers};
-use hatui::session::ClusterEvent;
-use hatui::sim::{Scenario, Sim};
+use hatui_sim::{Scenario, Sim};
 use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
-use hatui::ui::{Appearance, Symbols, Theme, draw};
-use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_ui::ui::{Appearance, Symbols, Theme, draw};
+use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_app::text::Key;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -201,7 +201,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     assert!(begins.contains("resync, ") || begins.contains("resync 0.0 %"), "{begins}");
     let healthy = |app: &App| {
         assert_not_split(app);
-        app.session.live().verdict() == hatui::model::Verdict::Healthy
+        app.session.live().verdict() == hatui_model::model::Verdict::Healthy
     };
     session.until("healthy again", Duration::from_secs(200), healthy).await;
     let log: Vec<String> = session
@@ -222,7 +222,7 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
     let scenario = format!("drbd_84 = true\n{}", include_str!("../../crates/sim/src/scenarios/two-nodes.toml"));
     let mut session = Session::with_scenario("two-nodes", &Scenario::from_toml(&scenario).unwrap());
     session.all_live().await;
-    let live = |app: &App| app.session.live().verdict() == hatui::model::Verdict::Healthy;
+    let live = |app: &App| app.session.live().verdict() == hatui_model::model::Verdict::Healthy;
     session.until("healthy", Duration::from_secs(10), live).await;
     session.keys("!d");
     let logged = |app: &App| {

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::ui::Appearance;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_ui::ui::Appearance;
 use hatui_app::text::Key;
 
 use crate::config_pages::type_keys;

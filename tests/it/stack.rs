@@ -7,14 +7,14 @@ mod reports;
 
 use std::time::Duration;
 
-use hatui::action::{Danger, Outcome, Statement};
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::pages::action_to_copy;
-use hatui::model::Verdict;
+use hatui_action::action::{Danger, Outcome, Statement};
+use hatui_app::app::actions::Stage;
+use hatui_app::app::pages::action_to_copy;
+use hatui_app::app::App;
+use hatui_model::model::Verdict;
 use hatui::runtime::state::StateDir;
-use hatui::sim::Scenario;
-use hatui::wire::Argv;
+use hatui_sim::Scenario;
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
@@ -129,7 +129,7 @@ async fn survivor_of_a_pair_keeps_a_third_vote_that_is_there() {
 #[tokio::test(start_paused = true)]
 async fn key_stops_the_cluster_and_undo_starts_it() {
     let mut session = Session::start("two-nodes").await;
-    session.until("both nodes", MINUTES, |app| app.offers(hatui::app::command::Command::Stack).len() == 3).await;
+    session.until("both nodes", MINUTES, |app| app.offers(hatui_app::app::command::Command::Stack).len() == 3).await;
     session.press(&[Key::Char('O'), Key::Char('3')]);
     let mut pages = String::new();
     for what in ["stop", "start"] {

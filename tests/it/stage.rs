@@ -7,12 +7,12 @@ use crate::support::golden::assert_golden;
 use crate::support::key_session::{Session, stage};
 use crate::support::paint::{golden, painted, screen_text};
 use crate::support::world::World;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::app::screen::Overlay;
-use hatui::app::{App, FaultOffer};
-use hatui::model::{Member, NodeName};
-use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::{Event, FaultOffer};
+use hatui_app::app::screen::Overlay;
+use hatui_app::app::App;
+use hatui_model::model::{Member, NodeName};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::sequence::drill::client::ClientChoice;
-use hatui::ui::Appearance;
+use hatui_action::sequence::drill::client::ClientChoice;
+use hatui_ui::ui::Appearance;
 use hatui_app::session::WantedClient;
 use hatui_app::text::Key;
 use hatui_test_harness::random_cib::Rng;

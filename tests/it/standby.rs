@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::actions::Stage;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui::sim::{Scenario, Sim};
+use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui::wire::{Argv, NodeKey, Stamp};
+use hatui_base::wire::{Argv, NodeKey, Stamp};
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
 use serde::Deserialize;

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::model::Cluster;
-use hatui::report::{TextOptions, fitted_status_lines, short_status_lines};
-use hatui::session::CheckScope;
-use hatui::sim::Scenario;
-use hatui::text::{Line, TerminalSize, columns};
-use hatui::wire::Stamp;
+use hatui_app::app::App;
+use hatui_model::model::Cluster;
+use hatui_ui::report::{TextOptions, fitted_status_lines, short_status_lines};
+use hatui_app::session::CheckScope;
+use hatui_sim::Scenario;
+use hatui_app::text::{Line, TerminalSize, columns};
+use hatui_base::wire::Stamp;
 
 use crate::support::key_session::Session;
 use crate::support::world::World;

@@ -2,15 +2,14 @@
 
 use std::time::Duration;
 
-use hatui::action::Outcome;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::app::screen::Overlay;
+use hatui_action::action::Outcome;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::Overlay;
 use hatui::runtime::fault_offers;
-use hatui::session::ClusterEvent;
-use hatui::text::MOMENT;
-use hatui_app::text::Key;
+use hatui_app::session::ClusterEvent;
+use hatui_app::text::{Key, MOMENT};
 use hatui_test_harness::seeds;
 use proptest::sample::select;
 

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use hatui::action::intent::Intent;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::screen::Overlay;
-use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
+use hatui_action::action::intent::Intent;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::screen::Overlay;
+use hatui_model::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::StateDir;
 use hatui_app::session::DurationRecord;
 use hatui_app::text::Key;
@@ -65,7 +65,7 @@ async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
 #[tokio::test(start_paused = true)]
 async fn an_outage_has_the_same_phases_in_a_later_session() {
     let page = |app: &App| {
-        let page = hatui::app::pages::page(app, &Overlay::Times { scroll: 0 }, 120).unwrap();
+        let page = hatui_app::app::pages::page(app, &Overlay::Times { scroll: 0 }, 120).unwrap();
         page.lines.iter().map(hatui_app::text::Line::text).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
     };
     let folder = Folder(TempFolder::new("times"));

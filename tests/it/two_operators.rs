@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::action::Outcome;
-use hatui::app::App;
-use hatui::app::actions::Stage;
+use hatui_action::action::Outcome;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
 use hatui::runtime::state::StateDir;
-use hatui::syntax::parse;
+use hatui_action::syntax::parse;
 
 use crate::support::key_session::{Session, stage};
 
@@ -76,7 +76,7 @@ async fn fencing_is_not_refused_for_another_action() {
 #[tokio::test(start_paused = true)]
 async fn stop_during_the_restart_of_another_operator_is_told_of_it_and_lasts() {
     let text = include_str!("../../crates/sim/src/scenarios/two-nodes.toml").replace("stop = 1020", "stop = 15000");
-    let mut first = Session::start_in(&hatui::sim::Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    let mut first = Session::start_in(&hatui_sim::Scenario::from_toml(&text).unwrap(), |_| ()).await;
     preview(&mut first, "resource restart web-app").await;
     first.confirm("the restart").await;
     first.pass(Duration::from_secs(2)).await;

@@ -1,6 +1,6 @@
 //! Which later changes hinder the undo of a stored edit.
 
-use hatui::observe::read_cib;
+use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibDocument, CibEdit};
 
 /// A configuration with these resources. `[a=1 b=2]` is a set of meta attributes.

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{CommandFactory as _, Parser as _};
 use hatui::cli::command::Cli;
-use hatui::syntax::{SyntaxError, parse, parse_edit_file};
+use hatui_action::syntax::{SyntaxError, parse, parse_edit_file};
 use regex::Regex;
 
 use crate::support::sources::{layer_folder, source_folder_of};

@@ -12,17 +12,14 @@ use std::sync::Arc;
 use crate::support::golden::assert_golden;
 use crate::support::paint;
 use crate::support::provision_fixtures;
-use hatui::app::FaultOffer;
-use hatui::app::event::{Hit, Mouse};
-use hatui::provision::draft::Draft;
-use hatui::provision::facts::MachineDetails;
-use hatui::provision::plan::plan_erasing;
-use hatui::provision::spec::Spec;
-use hatui::provision::{ApplyOrder, Facts, Machine, Probe, read_machine};
-use hatui::ui::{Appearance, Symbols, Theme, draw_wizard, draw_wizard_with_hits};
-use hatui::wire::{Exit, Stamp};
-use hatui::wizard::event::{Discovery, WizardEffect, WizardEvent};
-use hatui::wizard::{Wizard, WizardPage};
+use hatui_app::app::event::{Hit, Mouse, FaultOffer};
+use hatui_provision::draft::Draft;
+use hatui_provision::spec::Spec;
+use hatui_provision::{ApplyOrder, Facts, Machine, Probe, read_machine, MachineDetails, plan_erasing};
+use hatui_ui::ui::{Appearance, Symbols, Theme, draw_wizard, draw_wizard_with_hits};
+use hatui_base::wire::{Exit, Stamp};
+use hatui_ui::wizard::event::{Discovery, WizardEffect, WizardEvent};
+use hatui_ui::wizard::{Wizard, WizardPage};
 use hatui_app::text::Key;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -507,7 +504,7 @@ fn options_of_a_platform_keep_its_address_and_its_encryption() {
     let agent = session.wizard.checked_spec().unwrap().fencing.unwrap();
     assert_eq!(agent.name, "fence_vmware_rest");
     for (name, value) in [("ip", "vcenter.example"), ("ipport", "8443"), ("ssl", "1")] {
-        assert_eq!(agent.parameters[name], hatui::provision::Value::Plain(value.to_owned()));
+        assert_eq!(agent.parameters[name], hatui_provision::spec::Value::Plain(value.to_owned()));
     }
 }
 

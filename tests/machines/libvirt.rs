@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-use hatui::provision::draft::Draft;
+use hatui_provision::draft::Draft;
 use hatui_test_harness::terminal::Terminal;
 
 /// The file of the classic tutorial.

@@ -1,7 +1,7 @@
 //! The pages of the help, as the program prints them.
 
 use hatui::commands::help::{CommandGroup, TASKS, VERBS};
-use hatui::syntax::help::VerbKind;
+use hatui_action::syntax::help::VerbKind;
 
 use crate::scripts::{Home, hatui};
 

@@ -131,7 +131,7 @@ fn promtool_accepts_metrics_and_alerts() {
 
 #[test]
 fn manual_lists_each_metric_and_alert() {
-    let table = hatui::report::metrics::table();
+    let table = hatui_ui::report::metrics::table();
     assert!(include_str!("../../docs/reference/metrics.md").contains(&format!("|---|\n{table}\n")), "{table}");
     let rules = include_str!("../../monitoring/alerts.yml");
     for name in regex::Regex::new("hatui_[a-z_]+").unwrap().find_iter(rules) {

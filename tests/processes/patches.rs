@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 use std::process::Command;
 
-use hatui::model::CibVersion;
-use hatui::observe::read_cib;
+use hatui_model::model::CibVersion;
+use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibDocument, CibEdit, CibXml};
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::require_command;

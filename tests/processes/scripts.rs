@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use hatui::action::Outcome;
+use hatui_action::action::Outcome;
 use hatui_test_harness::{TempFolder, write_executable};
 use serde_json::Value;
 
@@ -351,7 +351,7 @@ fn plan_out_masks_a_plain_key_of_a_fence_device() {
     let home = Home::new("provision-key");
     let file = home.0.join("shop.toml");
     let fencing = "[fencing]\nagent = 'fence_ipmilan'\nhexadecimal_kg = 'C0FFEE42'";
-    std::fs::write(&file, format!("{}\n{fencing}", hatui::provision::EXAMPLE)).unwrap();
+    std::fs::write(&file, format!("{}\n{fencing}", hatui_provision::EXAMPLE)).unwrap();
     let paths = hatui(&home, &format!("provision|plan|{}|--out|{}", file.display(), home.0.join("files").display()));
     let files: String = paths.out.lines().map(|path| std::fs::read_to_string(path).unwrap()).collect();
     assert!(files.contains(r#"name="hexadecimal_kg" value="****""#) && !files.contains("C0FFEE42"), "{}", paths.err);

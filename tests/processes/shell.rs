@@ -1,6 +1,6 @@
 //! The commands as an operator types them into a shell, on a real pty.
 
-use hatui::sim::Scenario;
+use hatui_sim::Scenario;
 use hatui_test_harness::terminal::Terminal;
 
 use crate::recorded::{cib, has_tools, lrm, operations};

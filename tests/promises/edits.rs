@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use hatui::observe::read_cib;
+use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibDocument, CibEdit, CibXml};
 use hatui_test_harness::require_command;
 use serde_json::Value;

@@ -2,9 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui::provision::draft::Draft;
-use hatui::provision::{Facts, Input, Job, MachineId, NewKeys, Probe, spec};
-use hatui_provision::plan::{expected_host, plan};
+use hatui_provision::draft::Draft;
+use hatui_provision::{Facts, Input, Job, MachineId, NewKeys, Probe, spec, expected_host, plan};
 use hatui_provision::spec::Spec;
 use regex::Regex;
 

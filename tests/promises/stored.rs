@@ -3,16 +3,15 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui::action::Downtime;
+use hatui_model::model::tools::outage::downtime::Downtime;
 use hatui::config::file::Config;
-use hatui::model::Text;
-use hatui::provision::{Facts, Job, Level, Probe, read_host, read_machine};
+use hatui_model::model::Text;
+use hatui_provision::{Facts, Job, Level, Probe, read_host, read_machine, destroy, plan, record_failover_test, replace};
 use hatui::runtime::state::StateDir;
-use hatui::wire::{Argv, Exit, NodeKey, Stamp};
+use hatui_base::wire::{Argv, Exit, NodeKey, Stamp};
 use hatui_action::action::journal::JournalEntry;
 use hatui_app::session::{Audit, ClusterEvent, DurationRecord};
 use hatui_provision::draft::Draft;
-use hatui_provision::plan::{destroy, plan, record_failover_test, replace};
 use hatui_provision::spec::Spec;
 use serde_json::{Value, json};
 
@@ -112,7 +111,7 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
 fn journal_of_a_drill_opens_whole_and_its_entry_can_be_removed() {
     for (release, node) in [(RELEASE_0_5, "ha-node-2"), (RELEASE_0_6, "ha-node-1")] {
         let (home, state) = state_of(release, "journal");
-        let Some(hatui::session::ClusterEvent::Past { left, .. }) = state.read_past() else { panic!("no state") };
+        let Some(hatui_app::session::ClusterEvent::Past { left, .. }) = state.read_past() else { panic!("no state") };
         assert_eq!(json!(left), json!(records(release, "journal.jsonl")));
         assert_eq!(left[0].nodes_off, [node]);
         state.remove_from_journal(&left[0]).unwrap();
@@ -278,8 +277,8 @@ fn cluster_of_release_0_1_is_upgraded_without_downtime() {
     let (spec, facts) = built_cluster(RELEASE_0_1, |report| report);
     let plan = plan(&spec, &facts);
     // The overview is no released function.
-    let working = hatui::provision::spec::Spec::parse(&released(RELEASE_0_1, "cluster.toml")).unwrap();
-    let overview = hatui::report::overview_text(&working, &facts, &plan, plan.is_new);
+    let working = hatui_provision::spec::Spec::parse(&released(RELEASE_0_1, "cluster.toml")).unwrap();
+    let overview = hatui_ui::report::overview_text(&working, &facts, &plan, plan.is_new);
     let is_harmless = overview.contains("destroys:    nothing") && overview.contains("interrupts:  nothing");
     assert!(plan.exit_code() == 1 && is_harmless && !overview.contains("formats:"), "{overview}");
 }
@@ -311,7 +310,7 @@ fn clusters_of_the_releases_are_known_as_own() {
         );
         for (node, line) in spec.nodes.iter().zip(released(release, "provision/my_cluster.known_hosts").lines()) {
             let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
-            assert!(hatui_provision::plan::host_key(&spec, &facts, node).unwrap().starts_with(key));
+            assert!(hatui_provision::host_key(&spec, &facts, node).unwrap().starts_with(key));
         }
         let config = Config::parse(&released(release, "clusters.toml"), Path::new("clusters.toml")).unwrap();
         let logins: Vec<_> = spec.nodes.iter().map(|node| format!("root@{}", node.address)).collect();
@@ -328,7 +327,7 @@ fn checks_with_cib(release: &str, name: &str, admin_epoch: u64) -> String {
         configuration.len()
     );
     let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace("@hatui 00000000 bye", &frames));
-    hatui::report::checks_text(&plan(&spec, &facts).checks)
+    hatui_ui::report::provision::checks_text(&plan(&spec, &facts).checks)
 }
 
 #[test]
@@ -376,7 +375,7 @@ fn etc_hatui_of_the_releases_opens_whole() {
         // The record is written again without a loss.
         let steps = record_failover_test(&spec, &facts, "due");
         let Job::Write { content, .. } = &steps[0].job else { panic!("{steps:?}") };
-        assert_eq!(*content, hatui::provision::Input::Text(released(release, "etc/hatui/cluster.json")));
+        assert_eq!(*content, hatui_provision::Input::Text(released(release, "etc/hatui/cluster.json")));
     }
 }
 
@@ -395,7 +394,7 @@ fn node_of_a_later_release_refuses_every_plan() {
 fn machine_of_a_later_release_is_not_changed() {
     let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace(" domain name=", " domain version=2 name="));
     for plan in [plan(&spec, &facts), destroy(&spec, &facts, &[])] {
-        assert_eq!((plan.state(), plan.exit_code()), (hatui::provision::PlanState::Unknown, 3));
+        assert_eq!((plan.state(), plan.exit_code()), (hatui_provision::PlanState::Unknown, 3));
         assert!(plan.checks[0].what.contains("metadata of ha-node-1: format version 2 is from a later"), "{plan:?}");
     }
 }

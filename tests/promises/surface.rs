@@ -37,7 +37,7 @@ fn commands_options_findings_and_scenarios_of_the_release_exist() {
     let mut present = BTreeSet::new();
     describe("hatui", &command, &mut present);
     present.extend(hatui_model::model::cluster::findings::rule_names().map(|id| format!("finding {id}")));
-    present.extend(hatui::sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
+    present.extend(hatui_sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
     let promised = include_str!("surface/names.txt");
     let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
     assert!(gone.is_empty() && promised.lines().count() >= 1000, "gone: {gone:#?}");

@@ -88,7 +88,7 @@ mod warnings;
 use jiff::tz::TimeZone;
 
 pub use asked_time::{AskedTime, Nearest, TimeMistake};
-pub(crate) use coverage::Coverage;
+use coverage::Coverage;
 pub use downtime::{ServiceDowntime, TimeSpan, length_text};
 pub use intake::{
     FileOrigin, IntakeSummary, LineDamage, LogFile, PastedLine, Unusable, WrapMargin, begins_log_line, read_pasted,

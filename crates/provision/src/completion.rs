@@ -15,7 +15,8 @@ use super::facts::Mount;
 use super::inventory::{ConfiguredResource, Inventory};
 use super::plan::complete::{is_stopped_midway, owned_units};
 use super::spec::Spec;
-use super::{Facts, NodeDraft, VolumeDraft, describe_cluster};
+use super::{Facts, describe_cluster};
+use crate::draft::{NodeDraft, VolumeDraft};
 use crate::model::states;
 use crate::observe::setup::mount_of;
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::SpecError;
+use crate::spec::SpecError;
 use crate::format::{CLUSTER_FILE, NewerFormat};
 use crate::input::{self, ReadError, needs_reference};
 

@@ -10,16 +10,17 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::spec::Spec;
-use super::{Input, MachineId, Net, Secret};
+use super::{Input, MachineId};
+use crate::spec::{Net, Secret};
 use crate::wire::sha256_hex;
 
 pub(super) use data::{Account, Directory, Ownership};
-pub(super) use details::{
-    AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, MirrorAnswer,
-    Mount, PathContent, ResourceFailures, Selinux,
-};
-pub use details::{HostDetails, MachineDetails};
-pub use read::{facts_argv, host_argv, read_host, read_machine};
+pub(super) use details::{AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, Installer, LoginObstacle, MirrorAnswer, Mount, PathContent, Selinux};
+use details::{HostUser, ResourceFailures};
+use details::HostDetails;
+pub use details::MachineDetails;
+pub use read::{facts_argv, host_argv};
+pub use read::{read_host, read_machine};
 
 /// Everything known before a plan.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -25,7 +25,7 @@ use super::spec::{Spec, Volume};
 use super::{Check, Facts, Job, Level, Section, Step, is_recorded};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, Stopwatch};
-use crate::model::values::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
+use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
 use crate::model::{NodeName, NodeState};
 use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::evidence::EvidenceKeeper;
@@ -34,7 +34,7 @@ use crate::sequence::guard::RunGuard;
 use crate::situation::{FenceAction, Situation};
 use crate::wire::Stamp;
 
-pub use crate::sequence::drill::engine::DrillOutcome as TestOutcome;
+use crate::sequence::drill::engine::DrillOutcome;
 pub use estimate::failover_test_estimate;
 use improvements::improvements;
 use parts::TestCase;
@@ -288,7 +288,7 @@ impl FailoverTest {
     }
 
     /// The result; `None`: the failover test has not ended.
-    pub fn outcome(&self) -> Option<&TestOutcome> {
+    pub fn outcome(&self) -> Option<&DrillOutcome> {
         self.course.outcome.as_ref()
     }
 
@@ -314,7 +314,7 @@ impl FailoverTest {
     /// Whether all tests are passed, and the loss of a Primary was one of them.
     pub fn has_failed_over(&self) -> bool {
         let is_loss = |passed: &PassedTest| passed.test.moves() && passed.test.restarts();
-        self.course.outcome == Some(TestOutcome::Proved) && self.passed.iter().any(is_loss)
+        self.course.outcome == Some(DrillOutcome::Proved) && self.passed.iter().any(is_loss)
     }
 
     /// The parts that were not requested, or not completed.
@@ -365,7 +365,7 @@ impl FailoverTest {
     }
 
     pub fn proof(&self) -> Claim {
-        let mut evidence = vec![TestOutcome::evidence(self.course.outcome.as_ref())];
+        let mut evidence = vec![DrillOutcome::evidence(self.course.outcome.as_ref())];
         if self.checks.iter().any(|check| check.level == Level::Warning) {
             evidence.push(ClaimCondition::Faults.is(ClaimStanding::Flawed, "with warnings"));
         }

@@ -2,7 +2,8 @@
 //! verbose mode, which logs the password. So a node first opens a connection without a login.
 
 use super::platforms::Platform;
-use super::{Agent, Machine, Value};
+use crate::spec::{Agent, Value};
+use super::Machine;
 use crate::model::Text;
 use crate::observe::tool_path;
 use crate::wire::Argv;

@@ -9,7 +9,8 @@ use core::fmt;
 use core::time::Duration;
 
 use super::spec::Spec;
-use super::{Disk, Node, Secret};
+use super::Disk;
+use crate::spec::{Node, Secret};
 use crate::observe::node_program;
 use crate::wire::Argv;
 

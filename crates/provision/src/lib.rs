@@ -55,7 +55,7 @@ pub mod draft;
 mod drbd_ways;
 mod effect;
 mod erase;
-pub mod facts;
+pub(crate) mod facts;
 pub mod failover_test;
 pub mod first_login;
 mod inventory;
@@ -64,7 +64,7 @@ mod kinds;
 mod medium;
 mod os;
 mod plain_secrets;
-pub mod plan;
+pub(crate) mod plan;
 pub mod platforms;
 mod pool;
 mod session;
@@ -79,32 +79,25 @@ use hatui_model::{model, observe};
 
 pub use adopt::adoption_obstacle;
 pub use adopt::{describe_cluster, describe_cluster_hiding};
-pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
-pub(crate) use draft::PackagesDraft;
-pub use draft::{
-    CorosyncDraft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, VolumeDraft,
-};
+pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn};
+use draft::PackagesDraft;
+use draft::{CorosyncDraft, FenceDraft, SbdDraft};
 pub use drbd_ways::DrbdWay;
 pub use effect::StepEffect;
 pub use erase::Erasure;
-pub use facts::{
-    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, HostDetails, KeyPair, Machine, MachineDetails, NewKeys,
-    Parameter, Probe, Unit, read_host, read_machine,
-};
+pub use facts::{Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, MachineDetails, NewKeys, Probe, Unit, read_host, read_machine, facts_argv, host_argv};
 pub use failover_test::failover_test_estimate;
-pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOutcome, TestPart, writer_argv};
+pub use failover_test::{TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
 pub use medium::Medium;
 pub use medium::is_image;
 pub use os::install_hint;
 pub use plain_secrets::without_plain_secrets;
-pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_recorded, is_tested};
+pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_tested, plan_erasing, is_new_machine, host_key, fencing, record_failover_test, replace, destroy, expected_host, plan, removal, forecast_steps, complete};
+use plan::is_recorded;
 pub use plan::{Request, Task, Workstation, refused_values};
 pub use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
-pub use spec::{
-    Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, SpecError,
-    Value, size,
-};
+use spec::{Filesystem, Machines, Module, ModuleSource, Sbd};
 pub use untested::untested_routes;
 
 /// A commented cluster file.

@@ -4,7 +4,8 @@ mod parts;
 
 pub(super) use parts::{MODULE, header_folder, parts};
 
-use super::{Agent, Machine, Module, ModuleSource};
+use crate::spec::Agent;
+use super::{Machine, Module, ModuleSource};
 use crate::model::tools::known_agents::{FenceTool, FenceTraits};
 use crate::wire::Argv;
 

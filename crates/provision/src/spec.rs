@@ -14,8 +14,9 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 pub use fence_parameters::is_switched_off;
-pub(super) use objection::{Objected, Objection, is_system_unit, network_flaw};
-pub use origin::Origin;
+pub(super) use objection::{Objected, is_system_unit, network_flaw};
+use objection::Objection;
+use origin::Origin;
 
 pub use super::kinds::ServiceKind;
 

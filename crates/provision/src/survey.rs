@@ -6,7 +6,8 @@
 use core::net::{IpAddr, Ipv4Addr};
 use std::collections::BTreeSet;
 
-use super::{Net, is_image};
+use crate::spec::Net;
+use super::is_image;
 use crate::model::Text;
 
 /// What a libvirt host, or the first of the existing servers, reports.

@@ -39,14 +39,15 @@ mod world;
 use hatui_base::wire;
 
 pub use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
-pub use drbd::data::{Acknowledged, CopyTruth};
+pub use drbd::data::CopyTruth;
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 pub use fence_agent::FenceCall;
 pub use outage_faults::OutageMenuEntry;
 pub use platform::{FencePlatform, PluggedMachine, PowerAction};
-pub use policy::{SimulateOutput, Unsupported, simulate};
-pub use scenario::{Scenario, ScenarioError};
-pub use truth::{FencingTruth, NodeTruth, RecordedService, RingTruth};
+pub use policy::simulate;
+pub use scenario::Scenario;
+use truth::FencingTruth;
+pub use truth::{NodeTruth, RingTruth};
 
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};
 use world::World;

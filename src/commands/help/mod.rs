@@ -14,7 +14,7 @@ use clap::builder::StyledStr;
 use clap::{Command, CommandFactory as _};
 
 pub(super) use completion::{cluster_names, completion_script};
-pub use exit_codes::{ExitMeaning, exit_codes};
+pub use exit_codes::exit_codes;
 pub(super) use pages::with_examples;
 pub use table::{CommandGroup, TASKS, VERBS, examples, summary};
 

@@ -17,7 +17,9 @@ use crate::provision::{
     Apply, ApplyOutcome, PlanState, ProvisionSession, Request, SessionEvent, SessionGoal, SessionOrder, SessionStage,
     Task, is_tested,
 };
-use crate::report::{applied_text, checks_text, connection_lines, overview_lines};
+use crate::report::applying::applied_text;
+use crate::report::provision::checks_text;
+use crate::report::{connection_lines, overview_lines};
 use crate::runtime::provision::{Log, Purpose, run_steps};
 use crate::runtime::stream::{Stream, print_notice};
 

@@ -8,8 +8,8 @@ use crate::input::value::expand_home;
 use crate::input::{self, Mistake, ReadError};
 use crate::provision::completion::Answers;
 use crate::provision::draft::Draft;
-use crate::provision::spec::Spec;
-use crate::provision::{Facts, SpecError, refused_values};
+use crate::provision::spec::{Spec, SpecError};
+use crate::provision::{Facts, refused_values};
 use crate::runtime::user_file::{self, FileError};
 
 /// The text of a cluster file.

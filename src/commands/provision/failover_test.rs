@@ -13,9 +13,11 @@ use super::ProvisionContext;
 use super::prompt::{ask, check_name, not_confirmed};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
-use crate::provision::{Facts, Level, PlanState, Request, Task, TestOutcome, TestPart};
+use crate::provision::{Facts, Level, PlanState, Request, Task, TestPart};
+use crate::sequence::drill::engine::DrillOutcome;
 use crate::report::failover_test::{failover_test_json, failover_test_text, outages_text};
-use crate::report::{checks_text, overview_text};
+use crate::report::provision::checks_text;
+use crate::report::overview_text;
 use crate::runtime::provision::{EndedTest, Purpose, TestRun, TestView};
 use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::Outgoing;
@@ -94,7 +96,7 @@ async fn run(
         print_notice(&why);
     }
     let now = provisioning.clock.now();
-    if failover_test.outcome() != Some(&TestOutcome::Proved) {
+    if failover_test.outcome() != Some(&DrillOutcome::Proved) {
         print_notice(&format!("{} is {state}", spec.name));
     }
     print(&if options.json {

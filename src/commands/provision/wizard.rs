@@ -12,9 +12,8 @@ use super::super::watch::run_monitor;
 use super::super::{Context, print};
 use super::{FileText, clusters, provision_folder};
 use crate::error::{UserError, UserErrorKind};
-use crate::provision::plan::plan_erasing;
 use crate::provision::spec::Spec;
-use crate::provision::{Erasure, Facts, Request};
+use crate::provision::{Erasure, Facts, Request, plan_erasing};
 use crate::runtime::provision::{
     EffectRunner, LocalHost, TestedCluster, WizardEnding, WizardFiles, refuse_read_only, run_wizard, scenario_from_spec,
 };

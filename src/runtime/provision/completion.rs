@@ -7,7 +7,7 @@ use crate::error::UserError;
 use crate::model::units::joined;
 use crate::provision::completion::{LOCAL_LIBVIRT, describe_for_completion, is_on_host};
 use crate::provision::draft::Draft;
-use crate::provision::plan::complete::Outline;
+use crate::provision::complete::Outline;
 use crate::provision::spec::Spec;
 use crate::provision::{Facts, describe_cluster};
 use crate::wizard::event::Discovery;

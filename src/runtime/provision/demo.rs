@@ -3,13 +3,12 @@
 use core::net::IpAddr;
 
 use super::{Connections, Endpoint};
-use crate::app::FaultOffer;
+use crate::app::event::FaultOffer;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::model::tools::known_agents::KnownFenceAgent;
-use crate::provision::plan::fencing::{FIXED_DELAY, PRIORITY_DELAY, RANDOM_DELAY};
-use crate::provision::spec::Spec;
-use crate::provision::{Node, Value};
+use crate::provision::fencing::{FIXED_DELAY, PRIORITY_DELAY, RANDOM_DELAY};
+use crate::provision::spec::{Spec, Node, Value};
 use crate::runtime::Clock;
 use crate::runtime::select::HostPaths;
 use crate::sim::machines::{HOST, HandMade, InitialMachine, PriorCluster, SimulatedMachines, StepFault};

@@ -4,8 +4,7 @@ use core::time::Duration;
 
 use super::Connections;
 use crate::forecast::impact::Impact;
-use crate::provision::plan::forecast_steps;
-use crate::provision::{Facts, Plan};
+use crate::provision::{Facts, Plan, forecast_steps};
 use crate::runtime::state::StateDir;
 
 /// The longest wait. The forecast has shorter limits of its own.

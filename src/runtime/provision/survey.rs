@@ -9,7 +9,8 @@ use crate::provision::first_login::Handshake;
 use crate::provision::first_login::ListFailure::{self, NoList};
 use crate::provision::platforms::{ListedMachine, Platform, PlugKind};
 use crate::provision::survey::{Survey, listed_names};
-use crate::provision::{Agent, Facts, MachineId, Secret, Value};
+use crate::provision::spec::{Agent, Secret, Value};
+use crate::provision::{Facts, MachineId};
 use crate::wire::Argv;
 
 const QUERY_TIMEOUT: Duration = Duration::from_secs(20);

@@ -5,7 +5,7 @@ use tokio::sync::watch;
 use super::progress::ProgressLines;
 use crate::app::App;
 use crate::model::Text;
-use crate::provision::FailoverTest;
+use crate::provision::failover_test::FailoverTest;
 use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
 use crate::text::cut;

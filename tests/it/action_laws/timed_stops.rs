@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
 use hatui::runtime::state::StateDir;
-use hatui::sim::Scenario;
+use hatui_sim::Scenario;
 
 use super::{DELETION, RESTART, STOP_LIFETIME, TWO_NODES, dialog, type_command};
 use crate::support::key_session::{Session, stage};
@@ -29,10 +29,10 @@ async fn preview(session: &mut Session, command: &str) -> Preview {
     type_command(session, command);
     session.until("the preview", Duration::from_mins(1), |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let remarks = &stage(&session.app).and_then(Stage::plan).unwrap().remarks;
-    let warnings = hatui::report::warning_lines(&session.app.session);
+    let warnings = hatui_ui::report::warning_lines(&session.app.session);
     Preview {
         remarks: remarks.iter().map(|remark| remark.text.as_str()).collect(),
-        warnings: warnings.iter().map(hatui::text::Line::text).collect(),
+        warnings: warnings.iter().map(hatui_app::text::Line::text).collect(),
     }
 }
 

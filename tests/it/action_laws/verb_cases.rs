@@ -2,7 +2,7 @@
 //!
 //! A preparation is a command of hatui, a fault, or `NODE# ARGUMENT…`, which runs on the node with that number.
 
-use hatui::syntax::help::{VerbKind, changing_verbs};
+use hatui_action::syntax::help::{VerbKind, changing_verbs};
 
 const CASES: &str = "
 pair | | resource move web ha-node-2

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::wire::Stamp;
+use hatui_base::wire::Stamp;
 
 use super::PAIR;
 use super::mishaps::Mishap;

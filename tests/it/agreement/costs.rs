@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::forecast::whatif::Question;
-use hatui::model::{Failovers, NodeName};
-use hatui::report;
+use hatui_action::forecast::whatif::Question;
+use hatui_model::model::{Failovers, NodeName};
+use hatui_ui::report;
 use hatui_app::session::QueryKind;
 use hatui_app::text::Key;
 use serde_json::Value;
@@ -15,7 +15,7 @@ use super::play::Play;
 use super::statements::{items, texts};
 
 /// The services for which a status has this answer about the loss of a node.
-fn answered(session: &hatui::session::Session, node: &str, answer: &str) -> BTreeSet<String> {
+fn answered(session: &hatui_app::session::Session, node: &str, answer: &str) -> BTreeSet<String> {
     let status: Value = serde_json::from_str(&report::json(session.live(), None, true, session.now())).unwrap();
     let rows = items(&status["failover"]).iter().filter(|row| row["node"] == node && row["answer"] == answer);
     rows.map(|row| row["service"].as_str().unwrap().to_owned()).collect()
@@ -33,7 +33,7 @@ impl Play {
 
     pub(super) async fn compare_cost_of_loss(&mut self, index: usize) {
         // The rules for watching withhold the scheduler's answers.
-        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync);
+        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync);
         if self.setting.has_sudo_rules || !self.truth.now().is_sound() || !is_in_sync {
             return;
         }
@@ -44,7 +44,7 @@ impl Play {
         let once = self.read_once().await;
         let what_if = self.what_if_lost(&node).await;
         let has_preview = self.preview(&format!("node fence {node}")).await;
-        let preview: Value = serde_json::from_str(&hatui::report::plan_json(&self.open.app.session, None)).unwrap();
+        let preview: Value = serde_json::from_str(&hatui_ui::report::plan_json(&self.open.app.session, None)).unwrap();
         self.open.press(&[Key::Esc]);
         if !self.truth.is_quiet_for(self.open.clock.now().since(began) + Duration::from_secs(5)) {
             return;

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use hatui::app::actions::Stage;
-use hatui::sim::{Fault, FaultTarget, Sim};
-use hatui::wire::{Argv, RunId};
+use hatui_app::app::actions::Stage;
+use hatui_sim::{Fault, FaultTarget, Sim};
+use hatui_base::wire::{Argv, RunId};
 use hatui_test_harness::random_cib::Rng;
 
 use super::play::Play;

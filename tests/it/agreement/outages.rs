@@ -3,15 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::action::Downtime;
-use hatui::app::HistoryState;
-use hatui::app::event::Event;
-use hatui::model::{Item, ResourceId};
-use hatui::report;
-use hatui::session::DurationRecord;
-use hatui::wire::Stamp;
+use hatui_app::app::HistoryState;
+use hatui_app::app::event::Event;
+use hatui_model::model::{Item, ResourceId};
+use hatui_ui::report;
+use hatui_app::session::DurationRecord;
+use hatui_base::wire::Stamp;
 use hatui_history::History;
-use hatui_model::model::tools::outage::downtime::DowntimeSource;
+use hatui_model::model::tools::outage::downtime::{DowntimeSource, Downtime};
 
 use super::mishaps::Mishap;
 use super::play::{Play, START};

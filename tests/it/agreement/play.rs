@@ -2,20 +2,20 @@
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::model::{Verdict, verdict_word};
-use hatui::observe::FeedOptions;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_model::model::Verdict;
+use hatui_model::model::cluster::headline::verdict_word;
+use hatui_model::observe::FeedOptions;
 use hatui::runtime::Clock;
 use hatui::runtime::once::read_once;
 use hatui::runtime::state::StateDir;
-use hatui::session::CheckScope;
-use hatui::sim::{Scenario, Sim};
+use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui::ui::Appearance;
-use hatui::wire::{NodeKey, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_ui::ui::Appearance;
+use hatui_base::wire::{NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, CheckScope};
 
 use super::mishaps::Mishap;
 use super::statements::{Progress, Statement};
@@ -236,7 +236,7 @@ impl Play {
 
     /// Returns whether the action can be confirmed.
     pub(super) async fn preview(&mut self, action: &str) -> bool {
-        let Ok(intent) = hatui::syntax::parse(action, self.open.app.session.situation()) else { return false };
+        let Ok(intent) = hatui_action::syntax::parse(action, self.open.app.session.situation()) else { return false };
         for effect in self.open.app.preview_action(&intent) {
             self.open.perform(effect);
         }
@@ -245,15 +245,15 @@ impl Play {
     }
 
     /// A command with one answer, as it is at its end.
-    pub(super) async fn read_once(&mut self) -> Box<hatui::session::Session> {
+    pub(super) async fn read_once(&mut self) -> Box<hatui_app::session::Session> {
         let (clock, nodes) = (self.open.clock, monitored_nodes(&self.open.demo, self.open.options));
-        let session = hatui::session::Session::new(ClusterKind::Real, Some("test"), &self.nodes, clock.now());
+        let session = hatui_app::session::Session::new(ClusterKind::Real, Some("test"), &self.nodes, clock.now());
         self.watch_during(Box::pin(read_once(session, nodes, clock, Duration::from_secs(12)))).await.unwrap()
     }
 
     /// Asks `status`, `check`, the metrics and a new monitor. In a quiet cluster, all have the verdict of the open monitor.
     pub(super) async fn ask_new_views(&mut self) {
-        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync);
+        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync);
         let was_quiet = is_in_sync && self.truth.is_quiet_for(Duration::from_secs(11));
         let began = self.open.clock.now();
         let once = self.read_once().await;

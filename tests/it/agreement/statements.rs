@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use hatui::model::Freshness;
-use hatui::report;
-use hatui::report::check::{self, CheckOptions};
-use hatui::session::Session;
-use hatui::sim::RingTruth;
-use hatui::wire::Stamp;
+use hatui_model::model::Freshness;
+use hatui_ui::report;
+use hatui_ui::report::check::{self, CheckOptions};
+use hatui_app::session::Session;
+use hatui_sim::RingTruth;
+use hatui_base::wire::Stamp;
 use serde_json::Value;
 
 use super::truth::{Moment, Truth};
@@ -117,7 +117,7 @@ impl Statement {
     pub(super) fn of_commands(session: &Session) -> (Self, Vec<String>) {
         let status: Value = serde_json::from_str(&report::json(session.live(), None, true, session.now())).unwrap();
         let options = CheckOptions {
-            if_unreachable: hatui::model::Verdict::Unknown,
+            if_unreachable: hatui_model::model::Verdict::Unknown,
             with_fixes: false,
             ascii: true,
             took: Duration::ZERO,

@@ -1,9 +1,8 @@
 //! Each page about a task shows a command and its output. `tests/processes/examples.rs` runs those that take `--demo`.
 
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{EXAMPLE, Probe};
-use hatui::report::overview_text;
+use hatui_provision::spec::Spec;
+use hatui_provision::{EXAMPLE, Probe, plan};
+use hatui_ui::report::overview_text;
 
 use super::tables::assert_generated;
 use super::{files, read};

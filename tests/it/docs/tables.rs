@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use hatui::app::command::{HelpGroup, KeyLabel, KeyPage};
-use hatui::app::pages::page_keys;
+use hatui_app::app::command::{HelpGroup, KeyLabel, KeyPage};
+use hatui_app::app::pages::page_keys;
 use hatui::config::file::Config;
 use hatui_model::model::cluster::findings::rule_names;
 use regex::Regex;

@@ -5,17 +5,17 @@
 
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::app::event::{Effect, Event};
+use hatui_app::app::App;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::Event;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, fault_offers};
-use hatui::sequence::drill::client::ClientChoice;
-use hatui::session::ClusterEvent;
-use hatui::sim::{Scenario, Sim};
+use hatui_action::sequence::drill::client::ClientChoice;
+use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::Stamp;
-use hatui_app::session::{CheckScope, ClusterKind, WantedClient};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::Stamp;
+use hatui_app::session::{CheckScope, ClusterKind, WantedClient, ClusterEvent};
 use hatui_app::text::Key;
 
 use super::read;

@@ -1,12 +1,14 @@
 //! Runs a plan in a simulated situation.
 
-use hatui::action::catalog::plan;
-use hatui::action::plan::ActionPlan;
-use hatui::action::{ActionVerdict, Execution, ExecutionOrder, RunTag, TemporaryChange};
-use hatui::forecast::preview::Preview;
-use hatui::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
-use hatui::syntax::parse;
-use hatui::wire::{Argv, Exit, NodeKey};
+use hatui_action::action::catalog::plan;
+use hatui_action::action::plan::ActionPlan;
+use hatui_action::action::{ActionVerdict, Execution, ExecutionOrder};
+use hatui_action::action::journal::TemporaryChange;
+use hatui_base::steps::RunTag;
+use hatui_action::forecast::preview::Preview;
+use hatui_model::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
+use hatui_action::syntax::parse;
+use hatui_base::wire::{Argv, Exit, NodeKey};
 
 use super::actions::ActionCase;
 use super::faults::Fault;
@@ -36,7 +38,7 @@ fn simulation(before: &Placement, world: &World) -> Simulation {
     let resources = world.nodes.values().next_back().expect("a node").status.resources.clone();
     let after = placements_of(&resources);
     let moved = before.iter().filter(|(id, nodes)| after.get(*id) != Some(nodes));
-    let change = |id: &hatui::model::ResourceId| Change {
+    let change = |id: &hatui_model::model::ResourceId| Change {
         kind: ChangeKind::Move,
         resource: id.clone(),
         from: None,

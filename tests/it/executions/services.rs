@@ -1,10 +1,10 @@
 //! The verdict and the timeline if a service does not come back.
 
-use hatui::action::catalog::plan;
-use hatui::action::{ActionVerdict, Execution, ExecutionOrder, ExpectResult, OutagePhase, Outcome, Stopwatch};
-use hatui::forecast::preview::Preview;
-use hatui::syntax::parse;
-use hatui::wire::Exit;
+use hatui_action::action::catalog::plan;
+use hatui_action::action::{ActionVerdict, Execution, ExecutionOrder, ExpectResult, OutagePhase, Outcome, Stopwatch};
+use hatui_action::forecast::preview::Preview;
+use hatui_action::syntax::parse;
+use hatui_base::wire::Exit;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};
 use crate::previews::short_simulations::preview_output;

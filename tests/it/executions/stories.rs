@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::action::{OutagePhase, Stopwatch};
-use hatui::model::{CompletedOperation, NodeKind, NodeName, ResourceId, Task};
+use hatui_action::action::{OutagePhase, Stopwatch};
+use hatui_model::model::{CompletedOperation, NodeKind, NodeName, ResourceId, Task};
 
 use super::stopwatch::{advance, seconds};
 use crate::support::world::World;

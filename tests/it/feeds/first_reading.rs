@@ -1,10 +1,9 @@
 //! What the first data of a node must already show, because a command may get no more.
 
-use hatui::app::App;
-use hatui::model::Feed;
-use hatui::session::ClusterEvent;
-use hatui::wire::{NodeKey, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_app::app::App;
+use hatui_model::model::Feed;
+use hatui_base::wire::{NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 
 use super::{NONCE, fixture, frame, hello};
 

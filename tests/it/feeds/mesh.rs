@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use hatui::model::{Cluster, DiskState, Equality, Feed, NodeName, Replication};
+use hatui_model::model::{Cluster, DiskState, Feed, NodeName, Replication, Equality};
 
 use super::{cluster, frame, hello};
 

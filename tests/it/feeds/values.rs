@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
-use hatui::app::App;
-use hatui::app::event::Event;
-use hatui::model::{Cluster, Feed, Severity, Verdict};
-use hatui::observe::read_cib;
-use hatui::observe::values::{StateField, crm_mon, drbd};
-use hatui::report::{self, TextOptions};
-use hatui::session::ClusterEvent;
-use hatui::text::Key;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui::wire::NodeKey;
-use hatui_app::session::ClusterKind;
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_model::model::{Cluster, Feed, Verdict};
+use hatui_model::model::cluster::findings::Severity;
+use hatui_model::observe::read_cib;
+use hatui_model::observe::values::{StateField, crm_mon, drbd};
+use hatui_ui::report::{self, TextOptions};
+use hatui_app::text::Key;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_base::wire::NodeKey;
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_model::model::reports::values::Soundness;
 use hatui_model::model::tools::cib::CibReading;
 use serde_json::Value;
@@ -93,8 +93,8 @@ fn with_resources(app: &App, resources: &str) -> App {
     );
     let mut cluster = app.cluster().clone();
     let reading = CibReading::Whole(Arc::new(read_cib(xml.as_bytes()).unwrap()));
-    cluster.observe_answer(hatui::model::QueryAnswer::Cib { reading, configuration: None, fail_counts: Vec::new() });
-    cluster.observe_answer(hatui::model::QueryAnswer::CibIsCurrent(true));
+    cluster.observe_answer(hatui_model::model::QueryAnswer::Cib { reading, configuration: None, fail_counts: Vec::new() });
+    cluster.observe_answer(hatui_model::model::QueryAnswer::CibIsCurrent(true));
     cluster.refresh(app.session.now());
     App::new(ClusterKind::Real, None, &[], app.session.now()).with_cluster(cluster)
 }

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
-use hatui::model::{ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, RingId};
-use hatui::wire::{NodeKey, Stamp};
+use hatui_model::model::{ConnectionState, DiskState, FactKey, Freshness, NodeName, NodeState, RingId, NodeConnection};
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::reports::observation::{Observation, Observed};
 
 /// The result of a situation; `toml` contains only the fields of a case.
@@ -120,13 +120,13 @@ fn an_older_status_never_replaces_a_newer_one() {
         play_toml("at = 6\n[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }");
     let at = |ms: u64| outcome.now + Duration::from_millis(ms);
     let times = [at(0), at(100), at(200), at(300)];
-    let node_3 = |cluster: &hatui::model::Cluster| {
+    let node_3 = |cluster: &hatui_model::model::Cluster| {
         let members = &cluster.state().status.as_ref().expect("a status").members;
         members.iter().find(|member| member.name.as_str() == "ha-node-3").expect("a member").state()
     };
     assert_eq!(node_3(&outcome.cluster), NodeState::Standby, "the newer status of the second node");
     // The query of the DC, with its duration, and a change that the second node has already reported.
-    let send_dc_status = |cluster: &mut hatui::model::Cluster, at: Stamp, took: u64, running: u32| {
+    let send_dc_status = |cluster: &mut hatui_model::model::Cluster, at: Stamp, took: u64, running: u32| {
         let key = NodeKey::new("ha-node-1");
         let mut status =
             (**cluster.views()[&key].pacemaker.as_ref().expect("said").value.as_ref().expect("a status")).clone();
@@ -292,6 +292,6 @@ fn a_short_stop_is_moving_and_changes_no_verdict() {
     };
     for (second, word, verdict) in [(1, "MOVING", "HEALTHY"), (15, "MOVING", "HEALTHY"), (16, "CRITICAL", "CRITICAL")] {
         let cluster = stopping(second);
-        assert_eq!((hatui::model::verdict_word(&cluster), cluster.verdict().word()), (word, verdict), "{second} s");
+        assert_eq!((hatui_model::model::cluster::headline::verdict_word(&cluster), cluster.verdict().word()), (word, verdict), "{second} s");
     }
 }

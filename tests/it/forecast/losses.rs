@@ -1,7 +1,7 @@
 //! Losses that follow from a setting of SBD, DRBD or a fence device.
 
-use hatui::forecast::whatif::Question;
-use hatui::model::NodeName;
+use hatui_action::forecast::whatif::Question;
+use hatui_model::model::NodeName;
 use hatui_app::session::CheckScope;
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! The forecast begins with what is: DRBD's real roles, the programs on a mount, and what protects the data.
 
 use crate::support::reports::plan_text;
-use hatui::forecast::whatif::Question;
+use hatui_action::forecast::whatif::Question;
 use serde_json::json;
 
 use super::{MINUTE, Pair, WITH_FENCING, assert_has};

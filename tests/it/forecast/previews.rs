@@ -1,6 +1,6 @@
 //! What a preview says beyond the first plan of the scheduler.
 
-use hatui::forecast::whatif::Question;
+use hatui_action::forecast::whatif::Question;
 use serde_json::json;
 
 use super::{MINUTE, Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};

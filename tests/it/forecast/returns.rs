@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::forecast::whatif::Question;
-use hatui::sim::{Fault, FaultTarget};
+use hatui_action::forecast::whatif::Question;
+use hatui_sim::{Fault, FaultTarget};
 use serde_json::json;
 
 use super::{MINUTE, Pair, WITH_FENCING, assert_has};

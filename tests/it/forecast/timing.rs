@@ -1,9 +1,9 @@
 //! How long a failover takes, by the settings in force.
 
-use hatui::app::actions::Stage;
-use hatui::forecast::whatif::Question;
+use hatui_app::app::actions::Stage;
+use hatui_action::forecast::whatif::Question;
 use hatui_app::session::QueryKind;
-use hatui_model::model::values::claim::{Claim, WritePause};
+use hatui_model::model::claim::{Claim, WritePause};
 
 use super::{Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};
 use crate::support::key_session::stage;

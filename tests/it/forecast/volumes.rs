@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::action::intent::Intent;
-use hatui::app::Subject;
-use hatui::app::actions::Stage;
-use hatui::model::{DrbdName, NodeName};
+use hatui_action::action::intent::Intent;
+use hatui_app::app::Subject;
+use hatui_app::app::actions::Stage;
+use hatui_model::model::{DrbdName, NodeName};
 use hatui_app::text::Key;
 
 use super::{Pair, WITH_FENCING};

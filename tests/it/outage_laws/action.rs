@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::action::plan::ActionPlan;
-use hatui::action::{Expect, Outcome, StackState};
-use hatui::app::actions::Stage;
-use hatui::situation::RemarkLevel;
-use hatui::situation::remark::Remark;
+use hatui_action::action::plan::ActionPlan;
+use hatui_action::action::{Expect, Outcome, StackState};
+use hatui_app::app::actions::Stage;
+use hatui_action::situation::remark::{Remark, RemarkLevel};
 
 use super::history::{Cause, Interruption};
 use super::shape::{Protection, nodes_in, numbered};

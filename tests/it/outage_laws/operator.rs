@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use hatui::sim::CopyTruth;
-use hatui::situation::RemarkLevel;
-use hatui::situation::remark::Remark;
+use hatui_sim::CopyTruth;
+use hatui_action::situation::remark::{Remark, RemarkLevel};
 
 use super::action::Action;
 use super::shape::{nodes_in, numbered};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::sim::{Fault, FaultTarget};
+use hatui_sim::{Fault, FaultTarget};
 
 use super::Reached;
 use super::action::Action;

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::sim::Scenario;
+use hatui_sim::Scenario;
 use hatui_test_harness::random_cib::Rng;
 
 #[derive(Debug, Clone)]

@@ -3,18 +3,16 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::action::plan::ActionPlan;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, NodeJob};
-use hatui::model::{Contact, Feed};
-use hatui::observe::{connection_error, copies_argv, files_argv, keepalive, logs_argv, preview_argv, tool_argv};
-use hatui::session::ClusterEvent;
-use hatui::situation::RemarkLevel;
-use hatui::situation::remark::Remark;
-use hatui::syntax::parse;
-use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_action::action::plan::ActionPlan;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_model::model::{Contact, Feed};
+use hatui_model::observe::{connection_error, copies_argv, files_argv, keepalive, logs_argv, preview_argv, tool_argv};
+use hatui_action::situation::remark::{Remark, RemarkLevel};
+use hatui_action::syntax::parse;
+use hatui_base::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 
 use super::site::Site;
 
@@ -216,7 +214,7 @@ impl Watcher {
 fn argv_of(job: NodeJob) -> Argv {
     match job {
         NodeJob::Ask(argv) | NodeJob::Agents(argv) | NodeJob::Change(argv) => tool_argv(&argv, false),
-        NodeJob::WholeCib => tool_argv(&hatui::situation::native::whole_cib(), false),
+        NodeJob::WholeCib => tool_argv(&hatui_action::situation::native::whole_cib(), false),
         NodeJob::Preview { args, .. } => preview_argv("", NONCE, false, &args),
         NodeJob::Logs => logs_argv(NONCE),
         NodeJob::Copies(name) => copies_argv(NONCE, false, &name),

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use hatui::report::rolling::{rolling_json, rolling_record};
-use hatui::report::run_record::RecordContext;
-use hatui::sequence::drill::client::{ClientChoice, ClientTarget};
-use hatui::sim::{Fault, FaultTarget, Scenario};
-use hatui::wire::Argv;
+use hatui_ui::report::rolling::{rolling_json, rolling_record};
+use hatui_ui::report::run_record::RecordContext;
+use hatui_action::sequence::drill::client::{ClientChoice, ClientTarget};
+use hatui_sim::{Fault, FaultTarget, Scenario};
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 
 use super::{TWO_NODES, begin, order, page, restarted, serves, until_shown};
@@ -52,7 +52,7 @@ async fn services_work_on_the_finished_node_before_the_next_one_leaves() {
             session.pass(Duration::from_secs(wait + 2)).await;
             let state = session.app.session.live().state();
             assert!(serves(&session, 1) && state.nodes.iter().all(|row| row.state.word() == "online"));
-            assert!(state.replicas.iter().all(hatui::model::ReplicaSet::is_in_sync));
+            assert!(state.replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync));
         }
         until_shown(&mut session, DONE).await;
         assert!(!session.demo.with_sim(|sim| sim.is_configured(0, "hatui-ban-web-on-ha-node-1")));

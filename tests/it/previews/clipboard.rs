@@ -1,11 +1,12 @@
 //! The commands of an action, copied from its page.
 
-use hatui::action::Danger;
-use hatui::action::intent::Intent;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, Event};
-use hatui::syntax::parse;
+use hatui_action::action::Danger;
+use hatui_action::action::intent::Intent;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::Event;
+use hatui_action::syntax::parse;
 use hatui_app::text::Key;
 
 use super::real::{answer_preview, app};

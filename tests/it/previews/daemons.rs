@@ -4,11 +4,11 @@ use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use hatui::action::PreviewRequest;
-use hatui::action::catalog::plan;
-use hatui::forecast::preview::{PROGRAM, PreviewStep};
-use hatui::situation::Situation;
-use hatui::syntax::parse;
+use hatui_action::action::plan::PreviewRequest;
+use hatui_action::action::catalog::plan;
+use hatui_action::forecast::preview::{PROGRAM, PreviewStep};
+use hatui_action::situation::Situation;
+use hatui_action::syntax::parse;
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use super::real::{app, tool_path};

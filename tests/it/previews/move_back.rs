@@ -1,11 +1,11 @@
 //! A move whose resource would move back after the constraint is removed: it is refused, and keeping the constraint is offered.
 
-use hatui::action::intent::Intent;
-use hatui::action::plan::ActionPlan;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::Event;
-use hatui::syntax::parse;
+use hatui_action::action::intent::Intent;
+use hatui_action::action::plan::ActionPlan;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_action::syntax::parse;
 use hatui_app::text::Key;
 
 use super::real::{answer_preview, app};

@@ -5,16 +5,15 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::support::reports::plan_text;
-use hatui::app::App;
-use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, NodeJob};
-use hatui::forecast::preview::{PROGRAM, Preview};
-use hatui::model::Feed;
-use hatui::observe::read_preview;
-use hatui::session::ClusterEvent;
-use hatui::syntax::parse;
-use hatui::wire::{Exit, NodeKey, RunId, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_action::forecast::preview::{PROGRAM, Preview};
+use hatui_model::model::Feed;
+use hatui_model::observe::read_preview;
+use hatui_action::syntax::parse;
+use hatui_base::wire::{Exit, NodeKey, RunId, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use crate::support::golden::assert_golden;

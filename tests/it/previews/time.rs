@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::model::ResourceId;
+use hatui_model::model::ResourceId;
 use hatui_action::forecast::preview::Preview;
 
 use super::short_simulations::preview_output;

@@ -1,8 +1,8 @@
 //! The answers of Pacemaker versions that no Debian has, as `tests/lab/record-previews` has recorded them.
 
-use hatui::forecast::preview::phrase;
-use hatui::model::{ResourceId, Simulation};
-use hatui::observe::read_preview;
+use hatui_action::forecast::preview::phrase;
+use hatui_model::model::{ResourceId, Simulation};
+use hatui_model::observe::read_preview;
 
 const VERSIONS: [&str; 4] = ["1.1.23", "2.1.6", "2.1.8", "2.1.11"];
 const NONCE: &str = "0123456789abcdef";

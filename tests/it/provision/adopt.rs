@@ -1,8 +1,7 @@
 //! Clusters that hatui did not make: described, and never changed.
 
-use hatui::provision::plan::{destroy, plan};
-use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Unit, describe_cluster};
+use hatui_provision::spec::Spec;
+use hatui_provision::{Facts, File, Level, Machine, PlanState, Probe, Unit, describe_cluster, destroy, plan};
 
 use crate::findings::cases;
 use crate::support::cases::play::{Order, play};
@@ -132,7 +131,7 @@ fn value_that_an_edit_has_hidden_is_not_in_the_file_and_is_no_drift() {
     let job = r#"<resources><primitive id="job" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="j1">
         <nvpair id="j2" name="fake" value="Zebra9"/><nvpair id="j3" name="state" value="/run/a"/></instance_attributes></primitive>"#;
     let facts = running("<resources>", job);
-    let file = hatui::provision::describe_cluster_hiding(&facts, &["j2".to_owned()].into()).text();
+    let file = hatui_provision::describe_cluster_hiding(&facts, &["j2".to_owned()].into()).text();
     assert!(file.contains("fake=(hidden) state=/run/a") && !file.contains("Zebra9"), "{file}");
     for (facts, drift) in [(facts, 0), (running("<resources>", &job.replace("/run/a", "/run/b")), 1)] {
         let checks = plan(&Spec::parse(&file).unwrap(), &facts).checks;
@@ -245,7 +244,7 @@ fn failover_risks_and_drift_are_reported_without_steps() {
         assert!(plan.steps.is_empty() && !plan.checks.is_empty(), "{name}");
         format!(
             "# {name}\n{}",
-            hatui::report::provision::provision_text(&adopted(), &facts, &plan).replace("\n\n", "\n")
+            hatui_ui::report::provision::provision_text(&adopted(), &facts, &plan).replace("\n\n", "\n")
         )
     });
     golden("adopted-mistakes", texts.collect::<Vec<_>>().join("\n"));

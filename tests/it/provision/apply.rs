@@ -4,16 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::provision::plan::plan_erasing;
-use hatui::provision::{
-    Apply, ApplyOrder, ApplyOutcome, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, MachineId, Phase,
-    Plan, PlanFn, Probe, Section, Step,
-};
-use hatui::report::applied_text;
-use hatui::report::applying::progress_lines;
-use hatui::report::provision::{provision_json, provision_text};
-use hatui::steps::RunTag;
-use hatui::wire::{Argv, Exit, Stamp};
+use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, MachineId, Phase, Plan, PlanFn, Probe, Section, Step, plan_erasing};
+use hatui_ui::report::applying::{progress_lines, applied_text};
+use hatui_ui::report::provision::{provision_json, provision_text};
+use hatui_base::steps::RunTag;
+use hatui_base::wire::{Argv, Exit, Stamp};
 
 use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};
 
@@ -154,7 +149,7 @@ impl World {
             Probe::Read(Box::new(Machine {
                 boot: self.boots[node].to_string(),
                 busy: self.busy(node).map(|step| STEPS[step].2.to_owned()),
-                files: files.map(|step| (STEPS[*step].2.to_owned(), hatui::provision::File::default())).collect(),
+                files: files.map(|step| (STEPS[*step].2.to_owned(), hatui_provision::File::default())).collect(),
                 ..Machine::default()
             }))
         };
@@ -421,7 +416,7 @@ fn a_plan_shows_commands_and_files_and_no_secrets() {
     let spec = libvirt_spec();
     let mut machine = blank(&spec, 0);
     let hosts =
-        hatui::provision::File { text: Some("127.0.0.1 localhost\n10.0.0.9 a\n".to_owned()), ..Default::default() };
+        hatui_provision::File { text: Some("127.0.0.1 localhost\n10.0.0.9 a\n".to_owned()), ..Default::default() };
     machine.files.insert("/etc/hosts".to_owned(), hosts);
     let (facts, plan) = (facts([machine, blank(&spec, 1)]), every_job());
     // Steps on one machine are parallel here unless they are after each other.
@@ -463,8 +458,8 @@ fn a_disk_is_erased_only_with_the_permission_for_its_signatures() {
 
 #[test]
 fn the_example_is_a_valid_file_with_all_its_options() {
-    use hatui::provision::EXAMPLE;
-    use hatui::provision::spec::Spec;
+    use hatui_provision::EXAMPLE;
+    use hatui_provision::spec::Spec;
     assert_eq!(Spec::parse(EXAMPLE).unwrap(), libvirt_spec());
     let all: Vec<&str> = EXAMPLE
         .lines()
@@ -476,7 +471,7 @@ fn the_example_is_a_valid_file_with_all_its_options() {
 
 #[test]
 fn a_downtime_that_was_not_confirmed_stops_the_run() {
-    use hatui::provision::{Check, Level, Section};
+    use hatui_provision::{Check, Level, Section};
     let plan = |facts: &Facts| {
         let (level, section) = (Level::Downtime, Section::Service);
         let check = Check { level, section, node: None, what: "store down".to_owned(), fix: String::new() };

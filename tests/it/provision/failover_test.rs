@@ -4,14 +4,16 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use hatui::app::actions::Stage;
-use hatui::model::{NodeConnection, NodeName};
-use hatui::provision::failover_test::client::ClientEvent;
-use hatui::provision::failover_test::order::TestOrder;
-use hatui::provision::spec::ServiceKind;
-use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOutcome, TestPart, writer_argv};
-use hatui::report::failover_test::{failover_test_json, failover_test_text};
-use hatui::wire::{Argv, Stamp};
+use hatui_app::app::actions::Stage;
+use hatui_model::model::{NodeName, NodeConnection};
+use hatui_provision::failover_test::client::ClientEvent;
+use hatui_provision::failover_test::order::TestOrder;
+use hatui_provision::spec::ServiceKind;
+use hatui_provision::failover_test::{FailoverTest, TestEvent};
+use hatui_provision::{Input, Job, Step, TestPart, writer_argv};
+use hatui_action::sequence::drill::engine::DrillOutcome;
+use hatui_ui::report::failover_test::{failover_test_json, failover_test_text};
+use hatui_base::wire::{Argv, Stamp};
 use hatui_app::text::Key;
 use hatui_test_harness::{Sandbox, require_command};
 use regex::Regex;
@@ -28,7 +30,7 @@ fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
 
 async fn two_nodes() -> Session {
     let mut session = Session::start("two-nodes").await;
-    session.app = session.app.checking(hatui::session::CheckScope::Equipment);
+    session.app = session.app.checking(hatui_app::session::CheckScope::Equipment);
     session
 }
 
@@ -140,7 +142,7 @@ async fn simulated_cluster_passes_failover_test() {
     let spec = existing();
     let now = session.clock.now();
     let text = failover_test_text(&spec, &test, now, false);
-    assert_eq!(test.outcome(), Some(&TestOutcome::Proved), "{text}");
+    assert_eq!(test.outcome(), Some(&DrillOutcome::Proved), "{text}");
     assert_eq!(test.exit_code(), 1, "the power of one node was not cut:\n{text}");
     let numbers = Regex::new(r"\d+(\.\d)?(–\d+)? (s|min|records)\b").unwrap();
     golden("proof", numbers.replace_all(&text, "N $3"));
@@ -154,7 +156,7 @@ async fn report_with_client(network: &str, found: impl FnMut(u64) -> Option<u64>
     let mut spec = existing();
     let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
-    spec.volumes[0].service.clients = hatui::provision::Net::parse(network).into_iter().collect();
+    spec.volumes[0].service.clients = hatui_provision::spec::Net::parse(network).into_iter().collect();
     let mut session = two_nodes().await;
     let mut test = FailoverTest::new(&spec, facts, &[TestPart::Move], session.clock.now());
     run_test_with(&mut session, &mut test, |boots| boots.to_string(), found).await;
@@ -201,7 +203,7 @@ async fn fencing_with_unchanged_boot_id_fails_test() {
     let mut session = two_nodes().await;
     let mut test = failover_test(&[TestPart::FenceSecondary], session.clock.now());
     run_test_with(&mut session, &mut test, |_| "same".to_owned(), Some).await;
-    let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
+    let Some(DrillOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("did not restart") && test.passed().is_empty(), "{why}");
 }
 
@@ -219,7 +221,7 @@ async fn cut_links_are_restored_and_the_fenced_node_returns() {
     let mut test = failover_test(&[TestPart::Links], session.clock.now());
     let steps = run_test(&mut session, &mut test).await;
     let text = failover_test_text(&existing(), &test, session.clock.now(), false);
-    assert_eq!(test.outcome(), Some(&TestOutcome::Proved), "{text}");
+    assert_eq!(test.outcome(), Some(&DrillOutcome::Proved), "{text}");
     assert!(
         text.contains("tests passed") && text.contains("not tested: move, fence-secondary, fence-primary, power\n"),
         "{text}"
@@ -249,7 +251,7 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
     session.demo.inject('d').unwrap();
     let mut test = failover_test(&[TestPart::Move], session.clock.now());
     assert!(run_test(&mut session, &mut test).await.is_empty());
-    let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
+    let Some(DrillOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("store: not all copies connected and UpToDate"), "{why}");
     assert_eq!((test.passed().len(), test.exit_code()), (0, 2));
 }
@@ -258,12 +260,12 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 async fn failed_operation_ends_failover_test_at_once() {
     let mut session = two_nodes().await;
     session.demo.inject('a').unwrap();
-    let has_failed = |app: &hatui::app::App| !app.session.live().state().status.as_ref().unwrap().failures.is_empty();
+    let has_failed = |app: &hatui_app::app::App| !app.session.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     let began = session.clock.now();
     let mut test = failover_test(&[TestPart::Move], began);
     run_test(&mut session, &mut test).await;
-    assert!(matches!(test.outcome(), Some(TestOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
+    assert!(matches!(test.outcome(), Some(DrillOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
     assert!(session.clock.now().since(began) < Duration::from_secs(10));
 }
 
@@ -273,7 +275,7 @@ async fn cancelled_failover_test_runs_nothing() {
     let mut test = failover_test(&TestPart::ALL, session.clock.now());
     test.cancel();
     run_test(&mut session, &mut test).await;
-    assert_eq!((test.outcome(), test.exit_code()), (Some(&TestOutcome::Cancelled), 2));
+    assert_eq!((test.outcome(), test.exit_code()), (Some(&DrillOutcome::Cancelled), 2));
     assert!(test.passed().is_empty() && test.untested() == TestPart::ALL);
 }
 
@@ -284,7 +286,7 @@ fn missing_record_after_failover_fails_test() {
         let mut test = failover_test(&TestPart::ALL, now);
         test.handle(TestEvent::Wrote(6), now);
         test.handle(TestEvent::Found(found), now);
-        assert_eq!(matches!(test.outcome(), Some(TestOutcome::Failed(_))), is_lost, "{found}");
+        assert_eq!(matches!(test.outcome(), Some(DrillOutcome::Failed(_))), is_lost, "{found}");
     }
 }
 

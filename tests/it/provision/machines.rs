@@ -2,9 +2,8 @@
 
 use std::process::Command;
 
-use hatui::provision::plan::{plan, removal};
-use hatui::provision::spec::Spec;
-use hatui::provision::{Domain, Facts, Host, Input, Job, Level, MachineId, Net, Phase, Plan, Probe};
+use hatui_provision::spec::{Spec, Net};
+use hatui_provision::{Domain, Facts, Host, Input, Job, Level, MachineId, Phase, Plan, Probe, plan, removal};
 use hatui_test_harness::{TempFolder, require};
 
 use super::plan_text;

@@ -1,9 +1,8 @@
 //! A secret that a cluster file may have as plain text.
 
-use hatui::provision::Input;
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::report::provision::{provision_json, provision_text};
+use hatui_provision::{Input, plan};
+use hatui_provision::spec::Spec;
+use hatui_ui::report::provision::{provision_json, provision_text};
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
 

@@ -1,9 +1,9 @@
 //! The programs that read and copy the data of a service, on real files.
 
-use hatui::provision::spec::Spec;
-use hatui::provision::{Input, Job, Machine};
-use hatui::report::checks_text;
-use hatui::wire::Argv;
+use hatui_provision::spec::Spec;
+use hatui_provision::{Input, Job, Machine};
+use hatui_ui::report::provision::checks_text;
+use hatui_base::wire::Argv;
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
@@ -100,9 +100,9 @@ fn checks_of_plans(sandbox: &Sandbox) -> [String; 2] {
     let details = sandbox.facts_within(Some(&spec), 30).details;
     let machines = [0, 1].map(|at| Machine { details: details.clone(), ..blank(&spec, at) });
     let mut chosen = spec.clone();
-    chosen.volumes[0].service.data_from = Some(hatui::provision::spec::DataSource::Node(1));
+    chosen.volumes[0].service.data_from = Some(hatui_provision::spec::DataSource::Node(1));
 
-    [spec, chosen].map(|spec| checks_text(&hatui::provision::plan::plan(&spec, &facts(machines.clone())).checks))
+    [spec, chosen].map(|spec| checks_text(&hatui_provision::plan(&spec, &facts(machines.clone())).checks))
 }
 
 #[test]

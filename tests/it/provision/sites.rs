@@ -1,11 +1,10 @@
 //! What only some sites have: other kinds of fencing, a host for each node, DRBD 9, a file system to import. The real tools read
 //! what is written for them.
 
-use hatui::provision::plan::{plan, plan_erasing};
-use hatui::provision::spec::Spec;
-use hatui::provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Net, Plan, Probe};
-use hatui::report::checks_text;
-use hatui::wire::Argv;
+use hatui_provision::spec::{Spec, Net};
+use hatui_provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, plan, plan_erasing};
+use hatui_ui::report::provision::checks_text;
+use hatui_base::wire::Argv;
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};

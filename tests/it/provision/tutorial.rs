@@ -1,10 +1,9 @@
 //! The inputs of the classic tutorial: an ISO, a release that has ended, and DRBD from source. Also the mirror of a site.
 
-use hatui::provision::facts::host_argv;
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Input, Job, Level, Machine, Plan, is_image};
-use hatui::report::{checks_text, overview_text};
+use hatui_provision::spec::Spec;
+use hatui_provision::{Input, Job, Level, Machine, Plan, is_image, plan, host_argv};
+use hatui_ui::report::provision::checks_text;
+use hatui_ui::report::overview_text;
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden};

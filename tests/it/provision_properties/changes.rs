@@ -4,16 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;
 
-use hatui::provision::draft::Draft;
-use hatui::provision::plan::{destroy, plan, plan_erasing, replace};
-use hatui::provision::spec::Spec;
-use hatui::provision::{
-    Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Secret, Step,
-    describe_cluster,
-};
-use hatui::report::provision::{provision_summary, provision_text};
-use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
-use hatui::wire::Exit;
+use hatui_provision::draft::Draft;
+use hatui_provision::spec::{Spec, Secret};
+use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Step, describe_cluster, destroy, plan, plan_erasing, replace};
+use hatui_ui::report::provision::{provision_summary, provision_text};
+use hatui_sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
+use hatui_base::wire::Exit;
 use proptest::prelude::*;
 
 use super::deployment::{Deployment, End, HOSTS, Interruption};
@@ -323,7 +319,7 @@ fn implicit_or_unsafe_change_is_refused() {
         let mut plan = plan(&deployment.spec, &facts);
         plan.checks.retain(|check| check.level <= Level::Refused);
         assert!(plan.is_refused(), "{before} to {after}");
-        text.push(format!("[{before}] to [{after}]\n{}", hatui::report::checks_text(&plan.checks)));
+        text.push(format!("[{before}] to [{after}]\n{}", hatui_ui::report::provision::checks_text(&plan.checks)));
     }
     provision_fixtures::golden("change-refused", text.join("\n"));
 }

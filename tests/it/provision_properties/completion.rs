@@ -8,15 +8,13 @@ mod running;
 
 use std::time::Duration;
 
-use hatui::provision::completion::{Part, describe_for_completion};
-use hatui::provision::draft::{Draft, ServiceDraft};
-use hatui::provision::facts::facts_argv;
-use hatui::provision::plan::{destroy, plan};
-use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, FencingDraft, Job, Level, Machine, Probe, describe_cluster, read_machine};
-use hatui::report::provision::provision_text;
-use hatui::sim::machines::{HandMade, SimulatedMachines};
-use hatui::wire::Argv;
+use hatui_provision::completion::{Part, describe_for_completion};
+use hatui_provision::draft::{Draft, ServiceDraft, FencingDraft};
+use hatui_provision::spec::Spec;
+use hatui_provision::{Facts, Job, Level, Machine, Probe, describe_cluster, read_machine, destroy, plan, facts_argv};
+use hatui_ui::report::provision::provision_text;
+use hatui_sim::machines::{HandMade, SimulatedMachines};
+use hatui_base::wire::Argv;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
@@ -495,7 +493,7 @@ fn node_that_has_lost_the_fence_handler_gets_it_again_and_nothing_else() {
         let handler = node.files.keys().find(|path| path.starts_with("/etc/hatui/crm-fence-peer")).unwrap().clone();
         let file = node.files.remove(&handler).unwrap();
         if is_empty {
-            node.files.insert(handler.clone(), hatui::provision::File { text: Some(String::new()), ..file });
+            node.files.insert(handler.clone(), hatui_provision::File { text: Some(String::new()), ..file });
         }
         let steps = plan(&deployment.spec, &facts).steps;
         assert!(steps.len() == 1 && matches!(&steps[0].job, Job::Write { path, .. } if *path == handler), "{steps:?}");

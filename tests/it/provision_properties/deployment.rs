@@ -3,16 +3,11 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use hatui::provision::facts::{facts_argv, host_argv};
-use hatui::provision::plan::{destroy, plan_erasing, replace};
-use hatui::provision::spec::Spec;
-use hatui::provision::{
-    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Node, Phase, Plan, Probe, Step,
-    read_host, read_machine, step_argv,
-};
-use hatui::report::provision::provision_text;
-use hatui::sim::machines::{HOST, SimulatedMachines, StepFault};
-use hatui::wire::{Argv, Exit, sha256_hex};
+use hatui_provision::spec::{Spec, Node};
+use hatui_provision::{Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Step, read_host, read_machine, step_argv, destroy, plan_erasing, replace, facts_argv, host_argv};
+use hatui_ui::report::provision::provision_text;
+use hatui_sim::machines::{HOST, SimulatedMachines, StepFault};
+use hatui_base::wire::{Argv, Exit, sha256_hex};
 
 const NONCE: &str = "0123456789abcdef";
 /// The libvirt hosts of the first nodes, if each has its own.
@@ -372,7 +367,7 @@ impl Deployment {
                 };
                 text.push_str(&description);
             }
-            let _ = writeln!(text, "-- plan\n{}", hatui::report::checks_text(&round.plan.checks));
+            let _ = writeln!(text, "-- plan\n{}", hatui_ui::report::provision::checks_text(&round.plan.checks));
             let _ = writeln!(text, "-- steps that ran\n{}", round.ran);
         }
         let _ = writeln!(text, "== end: {end:?}\nservice: {:?}", self.world.service());

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use hatui::forecast::preview::PreviewStep;
-use hatui::provision::plan::{forecast_steps, plan};
-use hatui::report::overview_text;
-use hatui::sim::Scenario;
-use hatui::wire::Argv;
+use hatui_action::forecast::preview::PreviewStep;
+use hatui_provision::{forecast_steps, plan};
+use hatui_ui::report::overview_text;
+use hatui_sim::Scenario;
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 
 use super::changes::edit;

@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use hatui::provision::draft::Draft;
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Job, Level, Probe};
-use hatui::report::checks_text;
-use hatui::sim::machines::ReadFault;
-use hatui::wire::Argv;
+use hatui_provision::draft::Draft;
+use hatui_provision::spec::Spec;
+use hatui_provision::{Job, Level, Probe, plan};
+use hatui_ui::report::provision::checks_text;
+use hatui_sim::machines::ReadFault;
+use hatui_base::wire::Argv;
 use proptest::prelude::*;
 use proptest::sample::select;
 

@@ -1,9 +1,9 @@
 //! Golden screens, text and styles: every pane and overlay, in each size and theme.
 
-use hatui::app::{App, Pane, Subject};
-use hatui::model::Text;
-use hatui::session::ClusterEvent;
-use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::app::{App, Pane, Subject};
+use hatui_model::model::Text;
+use hatui_app::session::ClusterEvent;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::text::Key;
 
 use super::{DARK, SIZES, appearance};

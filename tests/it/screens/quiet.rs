@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, Pane};
-use hatui::model::{Verdict, units};
-use hatui::ui::{self, Appearance, Theme};
+use hatui_app::app::{App, Pane};
+use hatui_model::model::{Verdict, units};
+use hatui_ui::ui::{self, Appearance, Theme};
 use hatui_app::text::Key;
 use ratatui::style::{Color, Modifier};
 

@@ -1,13 +1,13 @@
 //! Copies whose data a start or a survival could lose.
 
-use hatui::action::Outcome;
-use hatui::action::catalog::plan;
-use hatui::app::actions::Stage;
-use hatui::app::command::Command;
-use hatui::model::{DrbdName, DrbdPolicies, Text};
-use hatui::situation::Situation;
-use hatui::syntax::parse;
-use hatui::wire::Argv;
+use hatui_action::action::Outcome;
+use hatui_action::action::catalog::plan;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::command::Command;
+use hatui_model::model::{DrbdName, DrbdPolicies, Text};
+use hatui_action::situation::Situation;
+use hatui_action::syntax::parse;
+use hatui_base::wire::Argv;
 use hatui_model::model::reports::observation::{Observation, Observed};
 
 use super::outage::{assert_in_order, faults};

@@ -1,9 +1,9 @@
 //! The start of a PostgreSQL that replicates itself. The simulator keeps no data, so each test says what the disks have.
 
-use hatui::action::Outcome;
-use hatui::app::actions::Stage;
-use hatui::sim::Scenario;
-use hatui::wire::Argv;
+use hatui_action::action::Outcome;
+use hatui_app::app::actions::Stage;
+use hatui_sim::Scenario;
+use hatui_base::wire::Argv;
 
 use super::outage::{assert_in_order, faults};
 use super::{complete, enter, pass, shown};
@@ -70,7 +70,7 @@ async fn preview(session: &mut Session, command: &str) -> (String, String) {
     pass(session, 15).await;
     let text = shown(&session.app);
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("{text}") };
-    let is_named = plan.confirmation.danger > hatui::action::Danger::Confirm;
+    let is_named = plan.confirmation.danger > hatui_action::action::Danger::Confirm;
     let names = if is_named { plan.confirmation.name.clone() } else { String::new() };
     (text, names)
 }

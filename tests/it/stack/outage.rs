@@ -1,9 +1,9 @@
 //! Outages of three nodes with two volumes: `web` on `store` with two copies, `nfs` on `files` with three and DRBD's quorum.
 
-use hatui::action::Outcome;
-use hatui::app::actions::Stage;
-use hatui::model::Verdict;
-use hatui::wire::Argv;
+use hatui_action::action::Outcome;
+use hatui_app::app::actions::Stage;
+use hatui_model::model::Verdict;
+use hatui_base::wire::Argv;
 
 use super::{MINUTES, complete, enter, pass, shown};
 use crate::support::key_session::{Session, stage};

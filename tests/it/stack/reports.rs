@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui::action::Outcome;
-use hatui::app::actions::Stage;
-use hatui::sim::Scenario;
-use hatui::wire::Argv;
+use hatui_action::action::Outcome;
+use hatui_app::app::actions::Stage;
+use hatui_sim::Scenario;
+use hatui_base::wire::Argv;
 use hatui_app::text::Key;
 
 use super::outage::{assert_in_order, faults};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use hatui::model::*;
+use hatui_model::model::*;
 use hatui_model::model::reports::observation::Observed;
 
 use crate::support::situations::{Situation, named};

@@ -2,23 +2,24 @@
 
 use std::time::Duration;
 
-use hatui::action::Danger;
-use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, Event, Mouse, NodeJob};
-use hatui::app::{App, KeyTarget};
-use hatui::model::{Freshness, NodeConnection};
-use hatui::observe::FeedOptions;
+use hatui_action::action::Danger;
+use hatui_app::app::actions::Stage;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::app::event::{Event, Mouse};
+use hatui_app::app::App;
+use hatui_app::app::screen::KeyTarget;
+use hatui_model::model::{Freshness, NodeConnection};
+use hatui_model::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
-use hatui::session::ClusterEvent;
-use hatui::sim::{Scenario, Sim};
+use hatui_sim::{Scenario, Sim};
 use hatui::transport::{Lane, SimulatedCluster, Transport};
-use hatui::ui::Appearance;
-use hatui::ui::hits::hit;
-use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
-use hatui_app::session::ClusterKind;
+use hatui_ui::ui::Appearance;
+use hatui_ui::ui::hits::hit;
+use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_app::text::Key;
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
@@ -138,7 +139,7 @@ impl Session {
         second
     }
 
-    pub(crate) fn finding(&self, id: &str) -> Option<&hatui::model::Finding> {
+    pub(crate) fn finding(&self, id: &str) -> Option<&hatui_model::model::Finding> {
         self.app.session.live().findings().iter().find(|finding| finding.rule.id() == id)
     }
 
@@ -154,7 +155,7 @@ impl Session {
             let state = app.session.live().state();
             let is_live =
                 |connection: &NodeConnection| matches!(connection, NodeConnection::Connected(Freshness::Live, _));
-            let has_no_drbd = |view: &hatui::model::View| view.drbd_mode == Some(hatui::model::DrbdMode::Absent);
+            let has_no_drbd = |view: &hatui_model::model::View| view.drbd_mode == Some(hatui_model::model::reports::observation::DrbdMode::Absent);
             state.status.is_some()
                 && state.quorum.is_some()
                 && (!state.replicas.is_empty() || app.session.live().views().values().all(has_no_drbd))
@@ -167,12 +168,12 @@ impl Session {
     pub(crate) fn send_frame(&mut self, node: usize, head: &str, payload: &str) {
         let node = self.demo.nodes()[node].clone();
         let bytes = format!("@hatui {} {head} bytes={}\n{payload}\n", self.corosync_nonces[&node], payload.len());
-        self.handle(ClusterEvent::FeedBytes { node, feed: hatui::model::Feed::Corosync, bytes: bytes.into_bytes() });
+        self.handle(ClusterEvent::FeedBytes { node, feed: hatui_model::model::Feed::Corosync, bytes: bytes.into_bytes() });
     }
 
     pub(crate) fn handle(&mut self, event: impl Into<Event>) {
         let event = event.into();
-        if let Event::Session(ClusterEvent::FeedStarted { node, feed: hatui::model::Feed::Corosync, nonce }) = &event {
+        if let Event::Session(ClusterEvent::FeedStarted { node, feed: hatui_model::model::Feed::Corosync, nonce }) = &event {
             self.corosync_nonces.insert(node.clone(), nonce.clone());
         }
         for effect in self.app.handle(event, self.clock.now()) {
@@ -242,7 +243,7 @@ impl Session {
     }
 
     /// The answer for `Event::History`. The session can go on while it is read.
-    pub(crate) fn read_history(&mut self) -> impl Future<Output = hatui::app::HistoryState> + use<> {
+    pub(crate) fn read_history(&mut self) -> impl Future<Output = hatui_app::app::HistoryState> + use<> {
         self.wants_history = false;
         hatui::runtime::read_last_day(monitored_nodes(&self.demo, self.options), self.clock)
     }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use hatui::app::App;
-use hatui::app::event::Event;
-use hatui::ui::{self, Appearance};
-use hatui::wire::Stamp;
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_ui::ui::{self, Appearance};
+use hatui_base::wire::Stamp;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use ratatui::buffer::Buffer;

@@ -4,14 +4,12 @@ use std::sync::Arc;
 
 use std::time::Duration;
 
-use hatui::app::event::Event;
-use hatui::app::{App, FaultOffer};
-use hatui::model::{
-    ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text,
-};
-use hatui::session::ClusterEvent;
-use hatui::wire::{Exit, NodeKey};
-use hatui_app::session::{ClusterKind, CommandLine};
+use hatui_app::app::event::{Event, FaultOffer};
+use hatui_app::app::App;
+use hatui_model::model::{ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text};
+use hatui_base::wire::{Exit, NodeKey};
+use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::session::effect::CommandLine;
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
 

@@ -1,9 +1,9 @@
 //! The situations of the findings, played to their end, for other tests.
 
 use crate::support::cases::play::{OUTCOMES, Outcome};
-use hatui::app::{App, Pane, Subject};
-use hatui::model::Cluster;
-use hatui::wire::{NodeKey, Stamp};
+use hatui_app::app::{App, Pane, Subject};
+use hatui_model::model::Cluster;
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
 use hatui_model::model::reports::observation::{Observation, Observed};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use hatui::sim::Scenario;
+use hatui_sim::Scenario;
 use regex::Regex;
 
 use super::demo_texts;

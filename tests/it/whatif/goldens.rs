@@ -1,15 +1,15 @@
 //! Golden screens and texts.
 
 use crate::support::reports::what_if_text;
-use hatui::app::App;
-use hatui::app::event::{Effect, Event};
-use hatui::app::pages::page;
-use hatui::app::screen::Overlay;
-use hatui::model::{Item, NodeName, Primitive, Role};
-use hatui::report::what_if_json;
-use hatui::session::ClusterEvent;
-use hatui::ui::{Appearance, Symbols, Theme};
-use hatui_app::session::{DurationRecord, QueryKind};
+use hatui_app::app::App;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::Event;
+use hatui_app::app::pages::page;
+use hatui_app::app::screen::Overlay;
+use hatui_model::model::{Item, NodeName, Primitive, Role};
+use hatui_ui::report::what_if_json;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_app::session::{DurationRecord, QueryKind, ClusterEvent};
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
 

@@ -1,12 +1,11 @@
 //! Questions and their answers.
 
-use hatui::forecast::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
-use hatui::session::ClusterEvent;
+use hatui_action::forecast::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
 use std::time::Duration;
 
-use hatui::app::App;
-use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
-use hatui_app::session::QueryKind;
+use hatui_app::app::App;
+use hatui_model::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
+use hatui_app::session::{QueryKind, ClusterEvent};
 use hatui_model::model::reports::observation::Observed;
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};
@@ -94,7 +93,7 @@ fn single_survivor_keeps_quorum_only_with_two_node() {
 
 #[test]
 fn quorum_accounts_for_qdevice_and_tie_breaker() {
-    let with = |change: &dyn Fn(&mut hatui::model::QuorumStatus)| {
+    let with = |change: &dyn Fn(&mut hatui_model::model::QuorumStatus)| {
         let mut situation = named(THREE);
         let mut quorum = situation.cluster.state().quorum.clone().unwrap();
         change(&mut quorum);

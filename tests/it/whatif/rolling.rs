@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use hatui::app::App;
-use hatui::app::event::{Effect, Event};
-use hatui::app::screen::Overlay;
-use hatui::model::{Item, PacemakerStatus};
-use hatui::session::ClusterEvent;
-use hatui::wire::Stamp;
+use hatui_app::app::App;
+use hatui_app::session::effect::Effect;
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::Overlay;
+use hatui_model::model::{Item, PacemakerStatus};
+use hatui_base::wire::Stamp;
 use hatui_action::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
-use hatui_app::session::ClusterKind;
+use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
 
@@ -58,7 +58,7 @@ impl Fixture {
     fn observe(&mut self, observed: impl IntoIterator<Item = Observed>) {
         // The clock never goes back, and all nodes keep reporting.
         self.situation.now = self.situation.now.max(self.app.session.now());
-        let beats = hatui::model::Feed::ALL.map(Observed::Beat);
+        let beats = hatui_model::model::Feed::ALL.map(Observed::Beat);
         let names: Vec<String> = self.situation.cluster.views().keys().map(ToString::to_string).collect();
         for observed in beats.into_iter().chain(observed) {
             for name in &names {
@@ -87,7 +87,7 @@ fn standby(status: &mut PacemakerStatus, node: &str, on: bool) {
 }
 
 fn evacuate(status: &mut PacemakerStatus, node: &str) {
-    let stop = |primitive: &mut hatui::model::Primitive| primitive.on.retain(|on| on.as_str() != node);
+    let stop = |primitive: &mut hatui_model::model::Primitive| primitive.on.retain(|on| on.as_str() != node);
     for item in &mut status.resources {
         match item {
             Item::Primitive(primitive) => stop(primitive),
@@ -164,7 +164,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
     answer_all(&mut fixture.app, effects);
     press(&mut fixture.app, Key::Enter);
     press(&mut fixture.app, Key::Esc);
-    let first = |status: &mut PacemakerStatus, change: &dyn Fn(&mut hatui::model::Primitive)| {
+    let first = |status: &mut PacemakerStatus, change: &dyn Fn(&mut hatui_model::model::Primitive)| {
         let fence = status.resources.iter_mut().find_map(|item| match item {
             Item::Primitive(primitive) if primitive.on.iter().any(|on| on.as_str() == "ha-node-2") => Some(primitive),
             _ => None,
@@ -199,7 +199,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
 
 /// The text of the page.
 fn page_text(app: &App) -> String {
-    let page = hatui::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 100).expect("a page");
+    let page = hatui_app::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 100).expect("a page");
     let text = |line: &hatui_app::text::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>() + "\n";
     page.lines.iter().map(text).collect()
 }

@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use hatui::app::App;
-use hatui::app::event::{Effect, NodeJob};
-use hatui::model::{Item, NodeName, PacemakerStatus, Primitive, Role};
-use hatui::session::ClusterEvent;
-use hatui::wire::{Exit, RunId};
+use hatui_app::app::App;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_model::model::{Item, NodeName, PacemakerStatus, Primitive, Role};
+use hatui_app::session::ClusterEvent;
+use hatui_base::wire::{Exit, RunId};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
 

@@ -1,11 +1,12 @@
 //! The page and its keys, with prepared answers.
 
-use hatui::app::event::{Effect, Event, NodeJob};
-use hatui::app::pages::page;
-use hatui::app::screen::Overlay;
-use hatui::app::{App, Subject};
-use hatui::session::ClusterEvent;
-use hatui::wire::{Exit, RunId};
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::app::event::Event;
+use hatui_app::app::pages::page;
+use hatui_app::app::screen::Overlay;
+use hatui_app::app::{App, Subject};
+use hatui_app::session::ClusterEvent;
+use hatui_base::wire::{Exit, RunId};
 use hatui_app::text::Key;
 
 use crate::support::situations::named;
@@ -95,7 +96,7 @@ fn why_command_queries_node_and_shows_answer() {
 fn why_key_explains_selected_resource() {
     let mut app = named("two nodes with DRBD 9, healthy").app();
     assert!(press(&mut app, "1w").is_empty());
-    let page = hatui::app::pages::page(&app, app.screen().overlays.last().unwrap(), 100).unwrap();
+    let page = hatui_app::app::pages::page(&app, app.screen().overlays.last().unwrap(), 100).unwrap();
     assert!(page.lines[0].text().starts_with("No finding needs an action on "), "{:?}", page.lines);
     press(&mut app, "q2");
     let Some(Subject::Resource(selected)) = app.selected() else { panic!("{:?}", app.selected()) };

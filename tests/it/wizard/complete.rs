@@ -1,7 +1,7 @@
 //! The wizard of `hatui provision complete`, on the simulated cluster of the classic tutorial.
 
 use hatui::runtime::{Clock, EffectRunner, WizardEnding};
-use hatui::wizard::{DEMO_SPEED, WizardPage};
+use hatui_ui::wizard::{DEMO_SPEED, WizardPage};
 use hatui_app::text::Key;
 
 use super::NOW;

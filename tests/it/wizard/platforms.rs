@@ -4,11 +4,12 @@ use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
-use hatui::provision::first_login::{Handshake, ListFailure};
-use hatui::provision::platforms::ListedMachine;
-use hatui::provision::{Machine, Value};
-use hatui::wizard::WizardPage;
-use hatui::wizard::event::{WizardEffect, WizardEvent};
+use hatui_provision::first_login::{Handshake, ListFailure};
+use hatui_provision::platforms::ListedMachine;
+use hatui_provision::Machine;
+use hatui_provision::spec::Value;
+use hatui_ui::wizard::WizardPage;
+use hatui_ui::wizard::event::{WizardEffect, WizardEvent};
 use hatui_app::text::Key;
 use hatui_test_harness::{TempFolder, require_command};
 

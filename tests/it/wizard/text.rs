@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use hatui::runtime::WizardEnding;
-use hatui::wizard::WizardPage;
-use hatui::wizard::event::WizardEvent;
+use hatui_ui::wizard::WizardPage;
+use hatui_ui::wizard::event::WizardEvent;
 use hatui_app::text::Key;
 use hatui_test_harness::seeds;
 use tokio::time::{Instant, timeout_at};

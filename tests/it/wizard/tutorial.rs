@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use hatui::runtime::WizardEnding;
-use hatui::wizard::WizardPage;
+use hatui_ui::wizard::WizardPage;
 use hatui_app::text::Key;
 
 use super::demo::DemoSession;

@@ -1,6 +1,6 @@
 //! A running cluster is changed by its file, and at the end adopted as if someone else had made it.
 
-use hatui::provision::draft::Draft;
+use hatui_provision::draft::Draft;
 
 use super::{CLUSTER, Host, KNOWN_HOSTS, THIRD, assert_passed, assert_success, parse_draft};
 

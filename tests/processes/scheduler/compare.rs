@@ -1,6 +1,6 @@
 //! The differences between the simulator and the real `crm_simulate` for one CIB.
 
-use hatui::wire::sha256_hex;
+use hatui_base::wire::sha256_hex;
 
 use std::fmt::Write as _;
 use std::path::Path;

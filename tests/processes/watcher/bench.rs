@@ -47,7 +47,7 @@ const COMMON: &str = include_str!("../../../crates/model/src/observe/watch/commo
 /// The standard input of the shell that `START` starts.
 fn script(feed: &str) -> String {
     let own = match feed {
-        "once" => &hatui::observe::reader::PROGRAM[START.len() + COMMON.len()..],
+        "once" => &hatui_model::observe::reader::PROGRAM[START.len() + COMMON.len()..],
         "pacemaker" => concat!(
             include_str!("../../../crates/model/src/observe/watch/status.sh"),
             include_str!("../../../crates/model/src/observe/watch/trigger.sh"),

@@ -44,16 +44,14 @@ mod stopwatch;
 mod verdict;
 
 pub use crate::model::tools::outage::downtime::{Downtime, TimeRange};
-pub use basis::{Basis, BasisChange};
 pub use danger::{Confirmation, Danger, Statement};
-pub use execution::{Execution, ExecutionOrder, ExecutionProgress};
+pub use execution::{Execution, ExecutionOrder};
 pub use expect::{Expect, ExpectResult};
-pub use journal::TemporaryChange;
 pub use lease::Lease;
-pub use plan::{ActionStep, Guard, PreviewRequest, StepNode, Wait};
 pub use service_snapshot::OutagePhase;
 pub use stack_state::StackState;
-pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
+pub use stopwatch::{OutageTimeline, ServiceOutage, Stopwatch};
+pub(crate) use stopwatch::PhaseMark;
 pub use verdict::{ActionVerdict, Outcome};
 
 pub use crate::steps::RunTag;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::intent::Intent;
 use super::verdict::{ActionVerdict, Outcome};
-use crate::model::values::phrases::FIX;
+use crate::model::phrases::FIX;
 use crate::model::{Cluster, Fix, Item, NodeName, ResourceId, Rule};
 use crate::situation::Situation;
 use crate::situation::operands::list;

@@ -16,7 +16,8 @@ use core::time::Duration;
 pub use phases::{PhaseHints, PhaseLength, phase_lengths, stored_end, stored_phase_lengths};
 use timeline::FLAP_TIME;
 pub use timeline::ServiceInterruption;
-pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
+pub use timeline::{OutageTimeline, ServiceOutage};
+pub(crate) use timeline::PhaseMark;
 
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};

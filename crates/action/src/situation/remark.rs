@@ -3,7 +3,8 @@
 use core::fmt;
 
 use crate::model::tools::outage::stored::ForecastQuestion;
-use crate::model::{Finding, Fix, NodeName, Rule, Severity, Text, states};
+use crate::model::{Finding, Fix, NodeName, Rule, Text, states};
+use crate::model::cluster::findings::Severity;
 
 states! {
     /// The level of a remark.

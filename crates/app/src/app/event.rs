@@ -3,14 +3,13 @@
 use core::ops::Range;
 
 use super::command::Command;
-pub use super::form::FormSpot;
-pub use super::history::HistoryPanel;
+use super::form::FormSpot;
+use super::history::HistoryPanel;
 use super::{HistoryState, Pane};
 use crate::model::Text;
 use crate::session::{ClusterEvent, ClusterSummary};
 use crate::text::Key;
 
-pub use crate::session::effect::{Effect, NodeJob};
 
 /// An event: a key, a change of the terminal, or an event of the session.
 #[derive(Debug, Clone)]

@@ -16,7 +16,7 @@ mod view;
 use std::sync::Arc;
 
 use lanes::TimeLane;
-pub use layout::HistoryPanel;
+pub(crate) use layout::HistoryPanel;
 pub use layout::PanelPlace;
 pub use view::PanelView;
 pub(super) use view::listed;

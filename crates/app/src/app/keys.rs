@@ -3,8 +3,8 @@
 use super::acts::Act;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
-use super::screen::Overlay;
-use super::{App, KeyTarget, Subject};
+use super::screen::{Overlay, KeyTarget};
+use super::{App, Subject};
 use crate::model::NodeState;
 use crate::session::effect::Effect;
 use crate::text::{Key, LineEdit};

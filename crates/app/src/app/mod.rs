@@ -53,11 +53,9 @@ mod update;
 pub use actions::StatusLine;
 pub use clusters::NextScreen;
 pub use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
-pub use event::FaultOffer;
+use event::FaultOffer;
 pub use history::{HistoryState, PanelPlace, PanelView};
-pub use pages::action_to_copy;
-pub use palette::{Completion, MAX_COMPLETIONS, completions};
-pub use screen::{KeyTarget, MIN_SIZE};
+pub use palette::{MAX_COMPLETIONS, completions};
 pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure};
 pub use subject::{Pane, Row, Subject};
 

@@ -1,8 +1,8 @@
 //! The mouse: a click focuses and selects, the wheel scrolls.
 
 use super::event::{Hit, Mouse};
-use super::screen::Overlay;
-use super::{App, KeyTarget};
+use super::screen::{Overlay, KeyTarget};
+use super::App;
 use crate::session::QueryKind;
 use crate::text::Key;
 

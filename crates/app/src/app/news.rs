@@ -1,7 +1,7 @@
 //! Between a session and its screen: the screen states what it shows, and follows the news.
 
-use super::screen::Overlay;
-use super::{App, KeyTarget, Subject};
+use super::screen::{Overlay, KeyTarget};
+use super::{App, Subject};
 use crate::session::context::SessionNews;
 use crate::session::queries::ShownAnswer;
 

@@ -6,7 +6,7 @@ use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed};
 use crate::session::effect::Effect;
-use crate::situation::RemarkLevel;
+use crate::situation::remark::RemarkLevel;
 use crate::wire::{NodeKey, SudoRefusal};
 
 /// Whether only a prompt of ssh or for sudo's password can end a refusal.

@@ -3,9 +3,7 @@
 use super::folding::Folding;
 use crate::model::tools::copies::CopySet;
 use crate::model::tools::pacemaker::tree::{Branch, ResourcePath};
-use crate::model::{
-    Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, ReplicaSet, ReplicaVolume, Rule,
-};
+use crate::model::{Attention, Cluster, DrbdName, FindingKey, Item, NodeName, Rule, ClusterState, LinkRow, ReplicaSet, ReplicaVolume};
 
 /// A pane of the overview.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

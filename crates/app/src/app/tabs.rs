@@ -3,7 +3,7 @@
 use super::App;
 use super::command::Command;
 use super::screen::{Overlay, Screen};
-use crate::model::values::claim::REBOOT_TITLE;
+use crate::model::claim::REBOOT_TITLE;
 
 /// A tab or a view, with the command that opens it.
 #[derive(Debug, Clone, Copy)]

@@ -1,9 +1,10 @@
 //! The one way into a screen: an event in, effects out.
 
 use super::command::remedy_key;
-use super::event::{Effect, Event};
-use super::screen::Overlay;
-use super::{App, KeyTarget, Subject};
+use crate::session::effect::Effect;
+use super::event::Event;
+use super::screen::{Overlay, KeyTarget};
+use super::{App, Subject};
 use crate::model::{FixReader, WatchCondition};
 use crate::session::{ClusterEvent, Recipient, Session};
 use crate::wire::Stamp;

@@ -2,7 +2,7 @@
 
 use crate::forecast::returns::AnnouncedInterruption;
 use crate::model::units::{count, format_seconds, joined, span};
-use crate::model::values::claim::ClaimWord;
+use crate::model::claim::ClaimWord;
 use crate::model::{Cluster, NodeName, NodeState};
 use crate::sequence::drill::client::ClientTarget;
 use crate::sequence::rolling::client::ClientAim;
@@ -14,7 +14,8 @@ use crate::sequence::rolling::steps::PatchStep;
 use crate::sequence::surprise::Surprise;
 use crate::session::Session;
 use crate::situation::gaps::NotWhole;
-use crate::situation::{RemarkLevel, Switch};
+use crate::situation::remark::RemarkLevel;
+use crate::situation::Switch;
 use crate::text::{Line, Page, PageBuilder, Tone, columns, padded};
 use crate::wire::Stamp;
 

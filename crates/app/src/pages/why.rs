@@ -11,7 +11,7 @@ use crate::model::cluster::headline::verdict_word;
 use crate::model::cluster::open_incident::{PastFailure, PastIncident};
 use crate::model::reports::errors::NodeError;
 use crate::model::units::{count, joined};
-use crate::model::values::claim::ClaimWord;
+use crate::model::claim::ClaimWord;
 use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, Role, Rule, Takeover, Verdict};
 use crate::session::Session;
 use crate::text::clock::{moment, span};

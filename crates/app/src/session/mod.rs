@@ -15,7 +15,7 @@
 //! A screen states what it shows (`WantedAnswers`), and gets `SessionNews`. Other parts ask with `want_cib` and `want_agent`, and find the
 //! answer in the model.
 
-pub mod actions;
+pub(crate) mod actions;
 mod budget;
 pub(crate) mod client;
 pub(crate) mod context;
@@ -34,13 +34,15 @@ mod summary;
 pub mod undo_list;
 mod update;
 
-pub use actions::{Actions, Audit, DurationRecord};
+use actions::Actions;
+pub use actions::{Audit, DurationRecord};
 pub use client::WantedClient;
-pub use effect::CommandLine;
-pub use effect::ReportFormat;
+use effect::CommandLine;
 pub use event::ClusterEvent;
 pub use intake::Recipient;
-pub use queries::{CheckScope, CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
+pub use queries::{CheckScope, CopiesQuery, Explanation, Logs, QueryKind};
+use queries::Queries;
+pub(crate) use queries::Query;
 pub use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
 use crate::model::cluster::findings::FindingPattern;

@@ -1,7 +1,7 @@
 //! The conditions of a claim as lines, so that an operator can see why hatui says yes.
 
 use super::{Line, PageBuilder, Tone, padded};
-use crate::model::values::claim::{Claim, ClaimStanding};
+use crate::model::claim::{Claim, ClaimStanding};
 
 /// The columns of the longest condition, and of the longest state, with a gap.
 const CONDITION_WIDTH: usize = 11;

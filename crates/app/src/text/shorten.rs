@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use unicode_width::UnicodeWidthStr;
 
 use super::cut;
-use crate::model::values::phrases::{DO_NOT_FAIL_OVER, NOT_CHECKED};
+use crate::model::phrases::{DO_NOT_FAIL_OVER, NOT_CHECKED};
 use crate::model::{Cluster, NodeRow};
 use crate::wire::without_domain;
 

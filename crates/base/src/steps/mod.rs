@@ -11,7 +11,8 @@ use core::time::Duration;
 
 pub use cancel::Cancel;
 pub use journal::JournalRecord;
-pub use run::{GRACE, LOST, NEWS, Run, StepStage, UnsureCause};
+pub use run::{GRACE, LOST, NEWS, Run, StepStage};
+use run::UnsureCause;
 
 use crate::wire::{Exit, NodeKey, Stamp};
 

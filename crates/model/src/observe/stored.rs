@@ -3,7 +3,7 @@
 mod cib;
 mod copy;
 mod layout;
-mod power;
+pub mod power;
 use std::collections::BTreeMap;
 
 #[cfg(test)]
@@ -15,7 +15,6 @@ use std::collections::BTreeSet;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 pub use cib::{agent_attribute, stop_marks};
-pub use power::power_command;
 pub use power::{SwitchAnswer, knows_power, read_power, switch_command};
 
 use self::layout::{Layout, SetKey};

@@ -9,12 +9,10 @@ use crate::model::tools::known_agents::{KnownAgent, KnownFenceAgent};
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::observe::{fence_setup, read_cib};
-use crate::draft::{Draft, ServiceDraft};
+use crate::draft::{Draft, ServiceDraft, FencingDraft, NodeDraft, VolumeDraft};
 use crate::inventory::CorosyncConf;
 use crate::spec::Spec;
-use crate::{
-    CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, VolumeDraft,
-};
+use crate::{CorosyncDraft, Facts, FenceDraft, Machine, Probe, SbdDraft};
 use crate::wire::without_domain;
 
 /// What stands for a value that the file must not have. It matches any value of the cluster.

@@ -8,9 +8,9 @@ use super::Part;
 use crate::format::ANSWERS_FILE;
 use crate::input::{self, FileKey, FileValue, ReadError, is_secret, quoted};
 use crate::draft::fields::{FENCING, PARAMETERS};
-use crate::draft::{Draft, ServiceDraft, is_reference, parameters};
+use crate::draft::{Draft, ServiceDraft, is_reference, parameters, FencingDraft};
 use crate::platforms::TYPED_PASSWORD;
-use crate::{FencingDraft, SpecError};
+use crate::spec::SpecError;
 
 const CHANGES: FileValue = FileValue::table(&[
     FileKey::optional("stray-nodes", FileValue::Switch),

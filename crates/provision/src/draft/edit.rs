@@ -64,7 +64,8 @@ fn update_item(item: &mut Item, old: Option<&Value>, new: &Value) -> Option<()> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{EXAMPLE, FencingDraft};
+    use crate::EXAMPLE;
+use crate::draft::FencingDraft;
 
     #[test]
     fn only_changed_values_differ() {

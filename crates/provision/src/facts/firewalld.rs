@@ -3,7 +3,7 @@
 use core::net::IpAddr;
 use std::collections::BTreeMap;
 
-use crate::Net;
+use crate::spec::Net;
 
 /// All zones of a machine.
 #[derive(Debug, Clone, PartialEq, Eq)]

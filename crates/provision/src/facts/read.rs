@@ -16,8 +16,8 @@ use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
 use crate::model::Version;
 use crate::observe::node_program;
-use crate::spec::{Service, Spec};
-use crate::{Medium, Net, kinds, os, pool, signature};
+use crate::spec::{Service, Spec, Net};
+use crate::{Medium, kinds, os, pool, signature};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.

@@ -1,6 +1,7 @@
 //! Whether the cluster is healthy, and where its service runs.
 
-use crate::model::{NodeName, Primitive, ReplicaSet, ResourceId, Severity};
+use crate::model::{NodeName, Primitive, ResourceId, ReplicaSet};
+use crate::model::cluster::findings::Severity;
 use crate::observe::read_cib;
 use crate::spec::{Spec, Volume};
 use crate::{Facts, Probe};

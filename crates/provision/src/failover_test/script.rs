@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::client::Client;
 use super::order::TestOrder;
 use super::parts::TestCase;
-use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
+use super::{FailoverTest, PassedTest, RunningTest, DrillOutcome, health, steps};
 use crate::action::Stopwatch;
 use crate::model::ResourceId;
 use crate::model::tools::fencing::evidence::{Refutation, Sighting};
@@ -154,7 +154,7 @@ impl DrillScript for FailoverTest {
             if self.passed.is_empty() {
                 self.course.fail("no test was possible".to_owned());
             }
-            self.course.outcome.get_or_insert(TestOutcome::Proved);
+            self.course.outcome.get_or_insert(DrillOutcome::Proved);
             return None;
         };
         if volume != self.volume {

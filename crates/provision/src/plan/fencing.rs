@@ -19,8 +19,8 @@ use crate::model::tools::known_agents::{FenceTraits, KnownFenceAgent};
 use crate::model::{FenceLevel, Version, option_names};
 use crate::observe::read_cib;
 use crate::observe::setup::limits::fencing_timeout;
-use crate::spec::Spec;
-use crate::{Agent, Facts, Input, Job, Machine, MachineId, Node, Probe, Sbd, Secret, Value};
+use crate::spec::{Spec, Agent, Node, Secret, Value};
+use crate::{Facts, Input, Job, Machine, MachineId, Probe, Sbd};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.

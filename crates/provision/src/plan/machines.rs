@@ -31,10 +31,8 @@ pub(super) use set_aside::delete_set_aside;
 use super::{Level, Planner, Section, identity};
 use crate::facts::DomainDetails;
 use crate::os::Os;
-use crate::spec::{Spec, Volume};
-use crate::{
-    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Net, Node, Unit, pool,
-};
+use crate::spec::{Spec, Volume, Net, Node};
+use crate::{Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Unit, pool};
 use crate::wire::Argv;
 
 /// The machine of a node on its host.

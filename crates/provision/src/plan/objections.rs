@@ -2,8 +2,8 @@
 
 use super::{Level, Planner, Section, machines};
 use crate::inventory::Inventory;
-use crate::spec::{Objected, Spec};
-use crate::{Facts, Node, SpecError, pool};
+use crate::spec::{Objected, Spec, Node, SpecError};
+use crate::{Facts, pool};
 
 /// Adds a check for each objection. Returns whether none is refused.
 pub(super) fn check(planner: &mut Planner<'_>) -> bool {

@@ -6,9 +6,8 @@ use core::net::{IpAddr, SocketAddr};
 use super::corosync_conf::assign_numbers;
 use super::{Level, Planner};
 use crate::model::DrbdName;
-use crate::Node;
 use crate::inventory::ConfiguredResource;
-use crate::spec::Volume;
+use crate::spec::{Volume, Node};
 
 /// The TCP port of the volume with the minor 0.
 const PORT: u32 = 7788;

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Level, Planner, Section, Task};
-use crate::{Input, Secret};
+use crate::Input;
+use crate::spec::Secret;
 
 /// The host on which hatui runs.
 #[derive(Debug, Clone, Default)]

@@ -10,9 +10,8 @@ use super::{
     Volume, objection, options,
 };
 use crate::input::{quoted, value};
-use crate::NodeDraft;
 use crate::completion::Part;
-use crate::draft::Draft;
+use crate::draft::{Draft, NodeDraft};
 
 /// Collects the errors of a draft.
 #[derive(Default)]

@@ -8,8 +8,7 @@ use super::fence_parameters::{Texts, flaw};
 use super::{Net, Spec, SpecError, reserved};
 use crate::input::{quoted, value};
 use crate::completion::Part;
-use crate::draft::{Draft, ServiceDraft};
-use crate::{MachinesDraft, VolumeDraft};
+use crate::draft::{Draft, ServiceDraft, MachinesDraft, VolumeDraft};
 use crate::wire::without_domain;
 
 /// The units that a node needs for itself. Those of systemd are not listed.

@@ -7,8 +7,8 @@ use super::check::{Checker, position_among, remaining_nodes};
 use super::fence_parameters::{Texts, as_meant, encrypt, is_switched_off};
 use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, PackageAccess, Sbd, Secret, Value};
 use crate::input::{needs_reference, quoted, value};
-use crate::draft::Draft;
-use crate::{DrbdDraft, MachinesDraft, NodeDraft, PackagesDraft, SbdDraft};
+use crate::draft::{Draft, DrbdDraft, MachinesDraft, NodeDraft};
+use crate::{PackagesDraft, SbdDraft};
 
 /// The parameters of fence agents that name a file with a key.
 const KEY_FILES: [&str; 2] = ["key_file", "identity_file"];

@@ -2,9 +2,8 @@
 
 use std::process::{Command, Output};
 
-use hatui_provision::plan::plan;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Facts, Input, Job, Plan, Probe};
+use hatui_provision::{Facts, Input, Job, Plan, Probe, plan};
 use hatui_test_harness::{Sandbox, TempFolder, require_command};
 
 use crate::support::fixtures::{blank, existing, facts, host, libvirt_spec};

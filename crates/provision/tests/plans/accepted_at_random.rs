@@ -3,9 +3,8 @@
 use std::cell::Cell;
 
 use hatui_base::wire::Argv;
-use hatui_provision::plan::plan;
-use hatui_provision::spec::Spec;
-use hatui_provision::{Address, Disk, Facts, Input, Job, Net, Unit};
+use hatui_provision::spec::{Spec, Net};
+use hatui_provision::{Address, Disk, Facts, Input, Job, Unit, plan};
 use hatui_test_harness::{Sandbox, require_command};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};

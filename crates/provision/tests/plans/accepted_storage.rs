@@ -3,9 +3,8 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use hatui_provision::plan::plan;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Input, Job, MachineId, Plan};
+use hatui_provision::{Input, Job, MachineId, Plan, plan};
 use hatui_test_harness::{TempFolder, require_file, write_executable};
 
 use super::service::configuration;

@@ -2,9 +2,8 @@
 
 use std::fmt::Write as _;
 
-use hatui_provision::plan::destroy;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Facts, File, Machine, Phase, Probe, Unit};
+use hatui_provision::{Facts, File, Machine, Phase, Probe, Unit, destroy};
 
 use crate::storage::describe_phase;
 use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};

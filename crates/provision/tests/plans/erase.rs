@@ -1,9 +1,8 @@
 //! A permission to erase a disk names one content, and never covers a volume in service.
 
 use hatui_base::wire::Stamp;
-use hatui_provision::plan::plan_erasing;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Erasure, Job, Level, Machine, Plan, read_machine};
+use hatui_provision::{Erasure, Job, Level, Machine, Plan, read_machine, plan_erasing};
 
 use crate::support::fixtures::{blank, existing, facts};
 use crate::support::volumes::{set_copy, with_files};

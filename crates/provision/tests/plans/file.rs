@@ -1,9 +1,8 @@
 //! Values in the cluster file: their forms, and the mistakes in them.
 
-use hatui_provision::draft::Draft;
-use hatui_provision::plan::plan;
+use hatui_provision::draft::{Draft, FencingDraft};
 use hatui_provision::spec::Spec;
-use hatui_provision::{EXAMPLE, FencingDraft, Level};
+use hatui_provision::{EXAMPLE, Level, plan};
 
 use crate::support::fixtures::{EXISTING, blank, facts};
 

@@ -5,12 +5,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use hatui_base::wire::{Argv, Stamp};
-use hatui_provision::facts::{facts_argv, host_argv};
-use hatui_provision::plan::plan;
-use hatui_provision::spec::{Service, Spec};
-use hatui_provision::{
-    ExpectedDisk, Facts, Input, Job, Machine, Net, Probe, Unit, Value, read_host, read_machine,
-};
+use hatui_provision::spec::{Service, Spec, Net, Value};
+use hatui_provision::{ExpectedDisk, Facts, Input, Job, Machine, Probe, Unit, read_host, read_machine, plan, facts_argv, host_argv};
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::fixtures::{blank, existing, facts, libvirt_spec};
@@ -451,7 +447,7 @@ chmod 755 /usr/sbin/virsh",
     let (_, output) = sandbox.run(&host_argv(NONCE, &spec), b"");
     let host = read_host(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap();
     let facts = Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..Facts::default() };
-    let checks = hatui_provision::plan::plan(&spec, &facts).checks;
+    let checks = hatui_provision::plan(&spec, &facts).checks;
     assert!(checks.iter().any(|check| check.fix.starts_with("use the pool images")), "{checks:?}");
 }
 

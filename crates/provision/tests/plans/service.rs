@@ -24,7 +24,7 @@ fn ready() -> (Spec, [Machine; 2]) {
 
 /// The plan with only those checks that are about the service.
 fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
-    let mut plan = hatui_provision::plan::plan(spec, &facts(machines));
+    let mut plan = hatui_provision::plan(spec, &facts(machines));
     plan.checks.retain(|check| check.what.contains("service does") || check.what.contains("fstab"));
     plan
 }
@@ -83,7 +83,7 @@ fn a_configured_service_is_only_checked() {
 
 /// How serious it is that the unit does not exist, for each node.
 fn missing(spec: &Spec, facts: &Facts) -> Vec<Level> {
-    let checks = hatui_provision::plan::plan(spec, facts).checks.into_iter();
+    let checks = hatui_provision::plan(spec, facts).checks.into_iter();
     checks.filter(|check| check.what.contains("nginx.service does not exist")).map(|check| check.level).collect()
 }
 
@@ -96,7 +96,7 @@ fn missing_unit_is_refused_unless_package_provides_it() {
     assert_eq!(missing(&spec, &facts(machines.clone())), [Level::Refused; 2]);
     spec.volumes[0].service.packages = vec!["nginx".to_owned()];
     assert!(missing(&spec, &facts(machines.clone())).is_empty());
-    let plan = hatui_provision::plan::plan(&spec, &facts(machines.clone()));
+    let plan = hatui_provision::plan(&spec, &facts(machines.clone()));
     let installs = |job: &Job| matches!(job, Job::Install(names) if names.iter().any(|name| name == "nginx"));
     assert_eq!(plan.steps.iter().filter(|step| installs(&step.job)).count(), 2);
     // What is recorded is purged when the cluster is destroyed.

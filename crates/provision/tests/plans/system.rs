@@ -3,11 +3,8 @@
 use std::time::Duration;
 
 use hatui_base::wire::Argv;
-use hatui_provision::plan::plan;
-use hatui_provision::spec::Spec;
-use hatui_provision::{
-    Domain, Facts, File, Input, Job, Machine, MachineId, Net, Phase, Plan, Probe, Secret, Step, Value,
-};
+use hatui_provision::spec::{Spec, Net, Secret, Value};
+use hatui_provision::{Domain, Facts, File, Input, Job, Machine, MachineId, Phase, Plan, Probe, Step, plan};
 
 use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
@@ -190,7 +187,7 @@ fn module_build_installs_libc_headers() {
     for source in ["git = '/srv/drbd'", &tarball, "packages = ['drbd-dkms']"] {
         let spec =
             Spec::parse(&format!("{}[drbd]\nversion = '9.3.3'\n{source}", crate::support::fixtures::EXISTING)).unwrap();
-        let plan = hatui_provision::plan::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
+        let plan = hatui_provision::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
         let installs = |step: &&hatui_provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
         assert_eq!(plan.steps.iter().filter(installs).count(), 2, "{source}");
     }
@@ -236,8 +233,8 @@ fn on_libvirt(spec: &Spec) -> Facts {
     facts
 }
 
-fn udpu(spec: &Spec) -> hatui_provision::Corosync {
-    hatui_provision::Corosync { udpu: true, ..spec.corosync.clone() }
+fn udpu(spec: &Spec) -> hatui_provision::spec::Corosync {
+    hatui_provision::spec::Corosync { udpu: true, ..spec.corosync.clone() }
 }
 
 #[test]

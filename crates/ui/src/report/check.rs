@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use super::lines;
-use crate::model::{Severity, Text, Verdict};
+use crate::model::cluster::findings::Severity;
+use crate::model::{Text, Verdict};
 use crate::session::{ClusterFigures, Session, final_headline, is_unreachable};
 use crate::text::{Line, cut};
 

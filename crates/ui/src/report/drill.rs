@@ -8,7 +8,7 @@ use super::JsonError;
 use super::run_record::{self, RecordContext, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
 use crate::forecast::whatif::timing::FailoverTime;
 use crate::model::units::{count, joined, millis, span};
-use crate::model::values::claim::{ClaimEvidence, ClaimKind, ClaimWord};
+use crate::model::claim::{ClaimEvidence, ClaimKind, ClaimWord};
 use crate::model::{NodeName, ResourceId, Text};
 use crate::pages::drill as texts;
 use crate::sequence::drill::client::ServiceClient;

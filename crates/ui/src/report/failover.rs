@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::folded::MANY_ROWS;
 use crate::model::tools::copies::CopyLoss;
 use crate::model::units::{count, joined, list};
-use crate::model::values::claim::{Claim, ClaimKind, ClaimStanding, ClaimWord};
+use crate::model::claim::{Claim, ClaimKind, ClaimStanding, ClaimWord};
 use crate::model::{Cluster, FailoverObstacle, Failovers, Item, NodeName, ResourceId, Takeover};
 use crate::text::{Importance, Line, PageBuilder, RankedRow, Tone};
 

@@ -7,10 +7,12 @@ use serde_json::{Value, json};
 
 use super::provision::{checks_json, checks_text, clean, level};
 use crate::model::units::{count, millis};
-use crate::model::values::claim::ClaimWord;
+use crate::model::claim::ClaimWord;
 use crate::provision::failover_test::client::ClientResult;
 use crate::provision::spec::Spec;
-use crate::provision::{FailoverTest, PassedTest, TestOutcome, TestPart};
+use crate::provision::failover_test::{FailoverTest, PassedTest};
+use crate::provision::TestPart;
+use crate::sequence::drill::engine::DrillOutcome;
 use crate::text::clock::{date, span};
 use crate::wire::Stamp;
 
@@ -54,7 +56,7 @@ pub fn failover_test_text(spec: &Spec, failover_test: &FailoverTest, now: Stamp,
     for line in passed_lines(failover_test) {
         let _ = writeln!(text, "{item}{line}");
     }
-    if failover_test.outcome() == Some(&TestOutcome::Proved) {
+    if failover_test.outcome() == Some(&DrillOutcome::Proved) {
         let _ =
             writeln!(text, "{item}data: no record lost, {} written", count_records(failover_test.records(), "record"));
         for (volume, result) in failover_test.client_results() {
@@ -121,10 +123,10 @@ fn result(test: &PassedTest) -> String {
 fn headline(failover_test: &FailoverTest) -> String {
     let passed = if failover_test.has_failed_over() { ClaimWord::FailoverProved } else { ClaimWord::TestsPassed };
     match failover_test.outcome() {
-        Some(TestOutcome::Proved) => failover_test.proof().statement(passed),
-        Some(TestOutcome::Failed(why)) => format!("failover test failed: {why}"),
-        Some(TestOutcome::Unknown(why)) => format!("failover test stopped: {why}"),
-        Some(TestOutcome::Cancelled) => "failover test cancelled".to_owned(),
+        Some(DrillOutcome::Proved) => failover_test.proof().statement(passed),
+        Some(DrillOutcome::Failed(why)) => format!("failover test failed: {why}"),
+        Some(DrillOutcome::Unknown(why)) => format!("failover test stopped: {why}"),
+        Some(DrillOutcome::Cancelled) => "failover test cancelled".to_owned(),
         None => "failover test left while it was running".to_owned(),
     }
 }
@@ -139,10 +141,10 @@ pub fn failover_test_json(spec: &Spec, failover_test: &FailoverTest, now: Stamp)
         })
     };
     let (state, why) = match failover_test.outcome() {
-        Some(TestOutcome::Proved) => ("proved", None),
-        Some(TestOutcome::Failed(why)) => ("failed", Some(why)),
-        Some(TestOutcome::Unknown(why)) => ("unknown", Some(why)),
-        Some(TestOutcome::Cancelled) => ("cancelled", None),
+        Some(DrillOutcome::Proved) => ("proved", None),
+        Some(DrillOutcome::Failed(why)) => ("failed", Some(why)),
+        Some(DrillOutcome::Unknown(why)) => ("unknown", Some(why)),
+        Some(DrillOutcome::Cancelled) => ("cancelled", None),
         None => ("unknown", None),
     };
     let json = json!({

@@ -7,7 +7,7 @@ use super::lines::plain;
 use crate::history::{History, Incident};
 use crate::model::units::count;
 use crate::pages::history::{self as history_page, ReportRow, put_rows};
-use crate::session::ReportFormat;
+use crate::session::effect::ReportFormat;
 use crate::text::{Line, PageBuilder, list_lines};
 
 const WIDTH: usize = 100;

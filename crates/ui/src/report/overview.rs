@@ -6,12 +6,11 @@ use super::completion::diff_lines;
 use super::provision::{check_lines, disk_text, headline, text};
 use crate::model::Text;
 use crate::model::units::count;
-use crate::model::values::phrases::NOT_FORECAST;
-use crate::provision::plan::complete::Outline;
-use crate::provision::plan::is_new_machine;
+use crate::model::phrases::NOT_FORECAST;
+use crate::provision::complete::Outline;
 use crate::provision::platforms::ListedMachine;
-use crate::provision::spec::{Spec, Volume};
-use crate::provision::{Facts, Job, Level, Medium, Node, Phase, Plan, Step, StepEffect, Value, failover_test_estimate};
+use crate::provision::spec::{Spec, Volume, Node, Value};
+use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate, is_new_machine};
 use crate::text::{Line, Tone};
 
 /// The width of the labels.

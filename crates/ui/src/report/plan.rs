@@ -5,20 +5,19 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::action::plan::{ActionPlan, Undo};
+use crate::action::plan::{ActionPlan, Undo, ActionStep, StepNode};
 use crate::action::review::SummaryLevel;
-use crate::action::{ActionStep, Danger, StepNode};
+use crate::action::Danger;
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
 use crate::model::tools::listing::ConfigDifference;
 use crate::model::units::millis;
-use crate::model::values::claim::Claim;
-use crate::model::values::phrases::DATA_LOSS;
+use crate::model::claim::Claim;
+use crate::model::phrases::DATA_LOSS;
 use crate::model::{Change, Finding, Simulation};
 use crate::session::Session;
-use crate::session::actions::{CurrentAction, Stage};
-use crate::situation::RemarkLevel;
-use crate::situation::remark::Remark;
+use crate::app::actions::{CurrentAction, Stage};
+use crate::situation::remark::{Remark, RemarkLevel};
 use crate::text::{Line, Tone};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

@@ -220,7 +220,7 @@ impl ClusterDescription {
         let is_wanted = |item: &Item| client.is_none_or(|client| *item.id() == client.service);
         let cluster = session.live();
         let mut rows = Vec::new();
-        for node in crate::sequence::rolling::in_turn(session.situation(), &[]) {
+        for node in crate::sequence::rolling::by_hand::in_turn(session.situation(), &[]) {
             let versions =
                 joined(versions_on(cluster, &node).iter().map(|(name, version)| format!("{name} {version}")), ", ");
             rows.push(row(node.as_str(), if versions.is_empty() { "versions unknown" } else { &versions }));

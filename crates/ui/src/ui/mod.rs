@@ -26,7 +26,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 
 pub use coloured_text::coloured_text;
-pub use layout::{DetailsArea, PaneArea, Regions, layout};
+pub use layout::{PaneArea, layout};
 pub use symbols::Symbols;
 pub use theme::Theme;
 pub use wizard::draw_wizard;

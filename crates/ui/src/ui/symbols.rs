@@ -6,7 +6,8 @@
 use ratatui::buffer::Buffer;
 use ratatui::symbols::border;
 
-use crate::model::{Severity, Verdict};
+use crate::model::cluster::findings::Severity;
+use crate::model::Verdict;
 use crate::text::Tone;
 use crate::text::ascii::to_ascii;
 

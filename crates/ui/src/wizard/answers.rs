@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 
 use super::fencing::default_fencing;
 use super::fields::Field;
-use crate::provision::draft::{Draft, ServiceDraft};
+use crate::provision::draft::{Draft, ServiceDraft, MachinesDraft, NodeDraft, VolumeDraft};
 use crate::provision::platforms::{Platform, PlugKind};
 use crate::provision::spec::{ServiceKind, is_switched_off};
 use crate::provision::survey::is_iso;
-use crate::provision::{MachinesDraft, NodeDraft, VolumeDraft};
 
 /// The cloud image that is tested.
 const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";

@@ -7,7 +7,7 @@ use super::fields::Field;
 use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
 use crate::provision::completion::{Answers, Part};
 use crate::provision::draft::{Draft, ServiceDraft};
-use crate::provision::plan::complete::{Outline, PlannedChange};
+use crate::provision::complete::{Outline, PlannedChange};
 use crate::provision::platforms::{Platform, platform_of_machine};
 use crate::provision::{ApplyOutcome, MachineId};
 

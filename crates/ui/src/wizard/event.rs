@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::app::FaultOffer;
-use crate::app::event::Mouse;
+use crate::app::event::{Mouse, FaultOffer};
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOrder, Erasure, Facts, Plan};
 use crate::steps::RunTag;

@@ -4,7 +4,7 @@ use super::Wizard;
 use super::acts::WizardAct;
 use super::picture::LiveCluster;
 use crate::app::App;
-use crate::provision::FailoverTest;
+use crate::provision::failover_test::FailoverTest;
 use crate::report::passed_lines;
 use crate::steps::Cancel;
 use crate::text::{ActKind, Key, Line, LineEdit, Tone};

@@ -5,11 +5,10 @@ use super::completion::{part_explanation, part_label};
 use super::{Wizard, WizardPage};
 use crate::app::form::{ChoiceRisk, FieldInput, FormField};
 use crate::model::units::count;
-use crate::provision::SpecError;
 use crate::provision::completion::Part;
 use crate::provision::draft::Draft;
 use crate::provision::platforms::PlugKind;
-use crate::provision::spec::ServiceKind;
+use crate::provision::spec::{ServiceKind, SpecError};
 
 /// A field. An index is that of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -32,18 +32,16 @@ use std::collections::BTreeSet;
 
 pub(crate) use failover_test::DowntimeCounter;
 pub use failover_test::TestFrame;
-pub use pages::WizardView;
 pub(crate) use pages::{MAX_WIDTH, WizardScreen};
 pub(crate) use picture::{ClusterPicture, PartState, PictureNode, PicturePart, PictureSize};
 
-use crate::app::FaultOffer;
-use crate::app::event::{Hit, Mouse};
+use crate::app::event::{Hit, Mouse, FaultOffer};
 use crate::app::form::Form;
 use crate::model::states;
 use crate::provision::draft::Draft;
-use crate::provision::spec::Spec;
+use crate::provision::spec::{Spec, SpecError};
 use crate::provision::survey::Survey;
-use crate::provision::{Erasure, Plan, ProvisionSession, SessionEvent, SessionStage, SpecError};
+use crate::provision::{Erasure, Plan, ProvisionSession, SessionEvent, SessionStage};
 use crate::text::{ActKind, Key, LineEdit};
 use crate::wire::Stamp;
 use acts::{WizardAct, WizardGuard};

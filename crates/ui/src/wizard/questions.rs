@@ -9,10 +9,10 @@ use super::event::{Discovery, WizardEffect};
 use super::fields::Field;
 use super::{AfterRead, Wizard, WizardPage};
 use crate::app::form::FormAction;
-use crate::provision::draft::Draft;
+use crate::provision::draft::{Draft, DrbdDraft};
 use crate::provision::spec::Spec;
 use crate::provision::survey::{PoolMedium, Survey};
-use crate::provision::{Check, DrbdDraft, Erasure, Level, Section};
+use crate::provision::{Check, Erasure, Level, Section};
 use crate::text::Key;
 
 const STILL_READING: &str = "still reading the host: press Enter again when the page is filled in";

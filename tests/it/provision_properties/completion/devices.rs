@@ -6,8 +6,8 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use hatui::provision::spec::Spec;
-use hatui::sim::{Fault, FaultTarget, FencePlatform, PluggedMachine, Scenario, Sim};
+use hatui_provision::spec::Spec;
+use hatui_sim::{Fault, FaultTarget, FencePlatform, PluggedMachine, Scenario, Sim};
 use hatui_model::model::tools::fencing::platforms::PlatformLimit;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
@@ -131,7 +131,7 @@ impl Play {
     /// The commands of the fixes that were printed since the last call, and of those that `status` has now.
     fn printed_commands(&mut self) -> Vec<String> {
         let findings = self.workstation.session.app.session.live().findings();
-        self.unheeded.extend(findings.iter().flat_map(hatui::model::Finding::fix).map(|fix| format!("{fix}\n")));
+        self.unheeded.extend(findings.iter().flat_map(hatui_model::model::Finding::fix).map(|fix| format!("{fix}\n")));
         let commands = fixes::commands_in(&std::mem::take(&mut self.unheeded));
         for node in (0..NODES.len()).filter(|node| self.workstation.standing(*node) == Some(Standing::Refuted)) {
             let using = commands.iter().find(|command| fixes::uses_device(command, NODES[node]));

@@ -1,6 +1,6 @@
 //! Compares what hatui believes of the fence devices with what they really are, and with the calls that they have got.
 
-use hatui::sim::{FenceCall, PluggedMachine, PowerAction};
+use hatui_sim::{FenceCall, PluggedMachine, PowerAction};
 
 use super::platforms::{Flaw, Hypervisor, Wiring};
 use crate::fence_evidence::workstation::{NODES, Standing, Workstation};

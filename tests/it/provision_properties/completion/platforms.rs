@@ -1,9 +1,8 @@
 //! The hypervisors below a completed pair, and what can be wrong with its fence devices.
 
-use hatui::provision::FencingDraft;
-use hatui::provision::draft::Draft;
-use hatui::provision::platforms::Platform;
-use hatui::sim::{FencePlatform, PluggedMachine};
+use hatui_provision::draft::{Draft, FencingDraft};
+use hatui_model::model::tools::fencing::platforms::Platform;
+use hatui_sim::{FencePlatform, PluggedMachine};
 
 use crate::fence_evidence::workstation::NODES;
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use hatui::sim::Scenario;
-use hatui::sim::machines::SimulatedMachines;
+use hatui_sim::Scenario;
+use hatui_sim::machines::SimulatedMachines;
 
 use super::{COROSYNC, machines};
 

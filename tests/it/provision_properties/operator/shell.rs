@@ -4,10 +4,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::provision::plan::{destroy, plan_erasing, replace};
-use hatui::provision::spec::Spec;
-use hatui::provision::{Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, Job, Plan, PlanFn, Step};
-use hatui::wire::Argv;
+use hatui_provision::spec::Spec;
+use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, Job, Plan, PlanFn, Step, destroy, plan_erasing, replace};
+use hatui_base::wire::Argv;
 
 use crate::provision_properties::deployment::Deployment;
 

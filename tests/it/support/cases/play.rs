@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use hatui::model::{Cluster, Finding};
-use hatui::wire::{NodeKey, Stamp};
+use hatui_model::model::{Cluster, Finding};
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::cluster::headline::headline;
 use hatui_model::model::reports::observation::Observation;
 

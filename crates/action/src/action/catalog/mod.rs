@@ -15,7 +15,8 @@ mod running;
 mod stack;
 
 pub(super) use cleanup::followers_of_probes;
-pub(super) use stack::{AFTERWARDS, cancel_result, closing_notes, shortfalls};
+use stack::AFTERWARDS;
+pub(super) use stack::{cancel_result, closing_notes, shortfalls};
 
 use std::collections::BTreeMap;
 
@@ -25,9 +26,7 @@ use super::expect::Expect;
 use super::intent::Intent;
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo};
 use crate::forecast::whatif::Votes;
-use crate::model::{
-    Fix, Item as Resource, NodeName, Remedy, ReplicaSet, ResourceId, Rule, Score, StartObstacle, Text, fix,
-};
+use crate::model::{Fix, Item as Resource, NodeName, Remedy, ResourceId, Rule, Score, StartObstacle, Text, fix, ReplicaSet};
 use crate::situation::change::{ConfigChange, PreviewStep};
 use crate::situation::drbd_quorum::{Departure, LeavingCopies, agents};
 use crate::situation::operands::{FenceAction, StackTask};

@@ -17,11 +17,7 @@ use super::{
 };
 use crate::forecast::settle::score_after_resync;
 use crate::model::tools::drbd::generations::Relation;
-use crate::model::values::fixes::quoted;
-use crate::model::{
-    DiskState, DrbdName, DrbdRole, FactKey, Fix, LeftoverKind, Location, Loss, Remedy, ReplicaSet, argv, fix, own,
-    proposal, shell, units,
-};
+use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, Fix, LeftoverKind, Location, Loss, Remedy, argv, fix, own, proposal, shell, units, quoted, ReplicaSet};
 use crate::situation::command::native;
 use crate::situation::operands::{DrbdTask, list};
 use crate::situation::remark::RemarkMessage;

@@ -14,7 +14,7 @@ use super::overwritten::stopped_by_another;
 use super::release::Release;
 use super::verifier::{Verifier, VersionClaim, unreached};
 use crate::edit::prepare::PatchResult;
-use crate::model::values::phrases::FIX;
+use crate::model::phrases::FIX;
 use crate::model::{Text, fix, own};
 use crate::observe::read_revision;
 use crate::situation::Situation;

@@ -30,7 +30,7 @@ use super::review::databases;
 use super::verdict::{ActionVerdict, NoteLevel};
 use crate::edit::prepare::{EditRecord, PatchResult};
 use crate::forecast::preview::Preview;
-use crate::model::values::phrases::FIX;
+use crate::model::phrases::FIX;
 use crate::model::{Fix, NodeName, NodeState, Text, shell};
 use crate::observe::read_why;
 use crate::situation::Situation;
@@ -45,7 +45,6 @@ use cancel::DeferredCancel;
 use checks::StepChecks;
 use edit::RunningEdit;
 use idle::{IDLE_LIMIT, IdleState, IdleWait, QUERY_LIMIT};
-pub use progress::ExecutionProgress;
 use verifier::{Verifier, unreached};
 
 /// A request of an execution.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::super::evidence::is_promotion_doubtful;
 use super::super::plan::ActionPlan;
 use crate::forecast::preview::Preview;
-use crate::model::values::phrases::FIX;
+use crate::model::phrases::FIX;
 use crate::model::{Fix, NodeName, Primitive, Remedy, ResourceId, Role, ServiceShape};
 use crate::situation::Situation;
 use crate::situation::operands::list;

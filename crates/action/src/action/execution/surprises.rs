@@ -10,7 +10,7 @@ use super::super::plan::{ActionPlan, StepNode};
 use super::verifier::describe_failure;
 use crate::forecast::preview::Preview;
 use crate::forecast::settle::PlacedPrimitive;
-use crate::model::values::phrases::FIX;
+use crate::model::phrases::FIX;
 use crate::model::{
     CompletedOperation, Failure, FenceStatus, Fix, Item, NodeName, NodeState, ResourceId, Task, Text, UNFENCE, shell,
 };

@@ -22,11 +22,8 @@ use super::surprises::Surprises;
 use super::timed_stop::TimedStop;
 use crate::forecast::preview::Preview;
 use crate::forecast::whatif;
-use crate::model::values::phrases::FIX;
-use crate::model::{
-    CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, Remedy, ReplicaSet, ResourceId, Resync,
-    Role, Skeleton, Text, fix, shell, units,
-};
+use crate::model::phrases::FIX;
+use crate::model::{CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, Remedy, ResourceId, Role, Skeleton, Text, fix, shell, units, ReplicaSet, Resync};
 use crate::situation::Situation;
 use crate::situation::headline::Detail;
 use crate::situation::operands::{DrbdTask, list};

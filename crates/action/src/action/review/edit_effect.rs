@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::SummaryLevel;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
-use crate::model::values::claim::{Claim, ClaimWord};
+use crate::model::claim::{Claim, ClaimWord};
 use crate::model::{ChangeKind, ResourceId};
 use crate::situation::headline::Detail;
 

@@ -8,7 +8,7 @@ use crate::forecast::preview::Preview;
 use crate::forecast::returns::NOT_TO_THE_END;
 use crate::forecast::settle::interrupted_services;
 use crate::model::tools::outage::downtime::Downtime;
-use crate::model::values::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimWord, WritePause};
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimWord, WritePause};
 use crate::model::{Change, ChangeKind, Item, NodeState, Primitive, ResourceId, ServiceShape};
 use crate::situation::Situation;
 use crate::situation::headline::{Detail, Headline, WorstFirst};

@@ -10,7 +10,8 @@ use super::{Assignment, Checked, ConstraintType, dependencies};
 use crate::model::cluster::findings::setup::mistake;
 use crate::model::tools::cib::{CibDocument, CibElement, SetKind, SettingOrigin, is_true};
 use crate::model::tools::pacemaker::agents::Agents;
-use crate::model::{Finding, ResourceId, Severity, Text, Topic};
+use crate::model::{Finding, ResourceId, Text, Topic};
+use crate::model::cluster::findings::Severity;
 use crate::situation::remark::Remark;
 
 /// The checks against the metadata cover only the agents that were read anyway.

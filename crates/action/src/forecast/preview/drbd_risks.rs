@@ -2,9 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::{
-    Change, ChangeKind, ConnectionState, DiskState, DrbdName, Fix, NodeName, PromotionRisk, ReplicaSet, argv, fix, own,
-};
+use crate::model::{Change, ChangeKind, ConnectionState, DiskState, DrbdName, Fix, NodeName, argv, fix, own, PromotionRisk, ReplicaSet};
 use crate::situation::remark::{Remark, RemarkLevel};
 use crate::situation::{Situation, progress_suffix};
 

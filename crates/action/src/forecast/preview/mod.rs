@@ -17,7 +17,7 @@ use crate::model::{
 };
 use crate::situation::Situation;
 
-pub use super::settle::interrupted;
+pub(crate) use super::settle::interrupted;
 pub use crate::situation::change::{Owner, PreviewStep};
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.

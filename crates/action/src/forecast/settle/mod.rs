@@ -65,7 +65,7 @@ pub(super) use attributes::{full_scores, scores_at_return};
 pub use forecaster::{ForecastNeed, Forecaster, Settled};
 pub(super) use handover::scores_without;
 pub(crate) use handover::withheld_scores;
-pub use interrupted::interrupted;
+pub(crate) use interrupted::interrupted;
 pub(crate) use interrupted::interrupted_services;
 pub(super) use interrupted::{interrupted_in, serving};
 pub(crate) use placement::apply_changes;

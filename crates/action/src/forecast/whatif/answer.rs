@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::Question;
-use crate::model::values::claim::{Claim, ClaimStanding, ClaimWord};
+use crate::model::claim::{Claim, ClaimStanding, ClaimWord};
 use crate::model::{Change, CibVersion, Fix, NodeName, ResourceId, Text, states};
 use crate::situation::Situation;
 use crate::situation::headline::{Detail, Headline};

@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
-use crate::model::values::claim::ClaimCondition::{Copies, Equipment, Failover, Nodes, Services};
-use crate::model::values::claim::{
-    Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding, ClaimWord, WritePause,
-};
+use crate::model::claim::ClaimCondition::{Copies, Equipment, Failover, Nodes, Services};
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding, ClaimWord, WritePause};
 use crate::model::{ResourceId, Takeover, Takeovers};
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGaps, GapKind};

@@ -7,8 +7,8 @@ use super::claims::{AnswerClaims, Grounds};
 use super::guests::with_guests;
 use super::outcome::active;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
-use crate::model::values::claim::ClaimCondition::{Fencing, Quorum};
-use crate::model::values::claim::{ClaimEvidence, ClaimStanding};
+use crate::model::claim::ClaimCondition::{Fencing, Quorum};
+use crate::model::claim::{ClaimEvidence, ClaimStanding};
 use crate::model::{
     Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
 };

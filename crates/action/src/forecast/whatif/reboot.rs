@@ -5,7 +5,7 @@ use super::super::preview::{self, phrase};
 use super::claims::Grounds;
 use super::{Answer, AnswerReason, Assessment, Outlook, Question};
 use crate::forecast::returns::{NOT_TO_THE_END, ReturnAnswer};
-use crate::model::values::claim::ClaimCondition::{Copies, Nodes, Services};
+use crate::model::claim::ClaimCondition::{Copies, Nodes, Services};
 use crate::model::{NodeName, NodeState, ResourceId};
 use crate::situation::operands::list;
 use crate::situation::remark::Remark;

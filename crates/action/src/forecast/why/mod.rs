@@ -24,7 +24,6 @@ mod stranded;
 mod text;
 mod waits;
 
-pub use answer::PlacementStatus;
 pub(super) use exclusion::Exclusions;
 
 use super::preview::PreviewStep;

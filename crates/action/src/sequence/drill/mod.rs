@@ -30,7 +30,7 @@ pub mod script;
 pub mod survey;
 mod verification;
 
-pub(crate) use result::ClientEvidence;
+use result::ClientEvidence;
 pub use result::{ClientFigure, FaultResult};
 
 use crate::model::{Item, NodeName, ResourceId, states};

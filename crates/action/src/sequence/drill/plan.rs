@@ -15,7 +15,7 @@ use crate::forecast::preview::Preview;
 use crate::forecast::returns::{Itinerary, NOT_TO_THE_END};
 use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
-use crate::model::values::claim::{Claim, ClaimCondition, ClaimWord};
+use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::observe::setup::plugs::shows_shutdown;
 use crate::sequence::surprise::Surprise;

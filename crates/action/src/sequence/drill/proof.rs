@@ -5,8 +5,8 @@ use super::client::{ClientTarget, ServiceClient};
 use super::engine::DrillOutcome;
 use super::script::Drill;
 use crate::model::units::count;
-use crate::model::values::claim::ClaimCondition::{Client, Faults};
-use crate::model::values::claim::{Claim, ClaimEvidence, ClaimKind, ClaimStanding};
+use crate::model::claim::ClaimCondition::{Client, Faults};
+use crate::model::claim::{Claim, ClaimEvidence, ClaimKind, ClaimStanding};
 
 impl DrillOutcome {
     /// `None`: the run has no end yet.

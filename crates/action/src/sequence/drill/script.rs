@@ -20,7 +20,7 @@ use crate::observe::stored::SwitchAnswer;
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
 use crate::sequence::guard::{ExcessKey, RunGuard, has_been_fenced};
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
-use crate::sequence::rolling::in_turn;
+use crate::sequence::rolling::by_hand::in_turn;
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};

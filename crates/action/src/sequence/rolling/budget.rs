@@ -19,8 +19,8 @@ use crate::sequence::follower::{OrderEnd, harm_of, is_checked};
 use crate::sequence::guard::{ExcessKey, RunBudget};
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
-use crate::situation::remark::{Remark, RemarkKind};
-use crate::situation::{RemarkLevel, Situation, Switch};
+use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
+use crate::situation::{Situation, Switch};
 
 /// How long a step waits for its proof.
 const PROOF_LIMIT: Duration = Duration::from_mins(3);

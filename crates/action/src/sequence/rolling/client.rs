@@ -12,8 +12,8 @@ use crate::sequence::drill::client::{ClientChoice, ClientTarget, ServiceClient};
 use crate::sequence::drill::requests::{ClientPause, REQUEST_TIMEOUT};
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{ClusterGap, GapKind};
-use crate::situation::remark::Remark;
-use crate::situation::{RemarkLevel, Situation};
+use crate::situation::remark::{Remark, RemarkLevel};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// How long a run waits for the first answer.

@@ -28,7 +28,6 @@ pub mod state;
 pub mod steps;
 mod way_back;
 
-pub use by_hand::in_turn;
 
 use crate::model::{NodeName, NodeState};
 use crate::situation::Situation;

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::budget::lost_services;
-use super::in_turn;
+use super::by_hand::in_turn;
 use super::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
@@ -15,15 +15,15 @@ use crate::forecast::whatif::{self, Answer, Matrix, Outlook, Question};
 use crate::model::cluster::own_host::{OwnHostLoss, Removal};
 use crate::model::tools::run_mark::RunKind;
 use crate::model::units::joined;
-use crate::model::values::claim::ClaimCondition;
+use crate::model::claim::ClaimCondition;
 use crate::model::{Fix, NodeName, NodeState, Remedy, Rule, Text, argv, fix, own, shell};
 use crate::sequence::guard::lacks_quorum;
 use crate::sequence::surprise::Surprise;
 use crate::sequence::{logins, mark};
 use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
+use crate::situation::{Situation, Switch};
 use crate::situation::operands::StackTask;
-use crate::situation::remark::Remark;
-use crate::situation::{RemarkLevel, Situation, Switch};
+use crate::situation::remark::{Remark, RemarkLevel};
 use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.

@@ -19,7 +19,7 @@ use crate::forecast::returns::{ReturnAnswer, ReturnQuestion};
 use crate::forecast::whatif::{Matrix, Question};
 use crate::model::cluster::fencing::attempts::DeviceAttempt;
 use crate::model::tools::run_mark::{RunKind, RunMark};
-use crate::model::values::claim::{Claim, ClaimWord};
+use crate::model::claim::{Claim, ClaimWord};
 use crate::model::{NodeName, NodeState, ResourceId, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
 use crate::sequence::drill::client::ServiceClient;

@@ -20,8 +20,8 @@ use crate::sequence::guard::ExcessKey;
 use crate::sequence::surprise::Surprise;
 use crate::situation::ban::TimedBan;
 use crate::situation::gaps::{ClusterGaps, GapKind};
-use crate::situation::remark::Remark;
-use crate::situation::{RemarkLevel, Situation, Switch};
+use crate::situation::remark::{Remark, RemarkLevel};
+use crate::situation::{Situation, Switch};
 
 const SHORTEST: Duration = Duration::from_secs(30);
 const LONGEST: Duration = Duration::from_mins(5);

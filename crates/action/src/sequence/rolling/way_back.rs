@@ -13,8 +13,8 @@ use crate::sequence::guard::lacks_quorum;
 use crate::sequence::surprise::Surprise;
 use crate::situation::command::native;
 use crate::situation::gaps::{self, ClusterGap, GapKind, NotWhole};
-use crate::situation::remark::Remark;
-use crate::situation::{RemarkLevel, Situation};
+use crate::situation::Situation;
+use crate::situation::remark::{Remark, RemarkLevel};
 
 impl Surprise {
     pub(super) fn of_outage(outage: OpenOutage) -> Self {

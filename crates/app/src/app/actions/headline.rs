@@ -4,7 +4,8 @@ use crate::app::App;
 use crate::model::cluster::findings::down_title::{DownState, DownTitle};
 use crate::model::cluster::headline::{HeaderLine, header_line, moving_line};
 use crate::model::units::list;
-use crate::model::{Item, Severity, Text};
+use crate::model::{Item, Text};
+use crate::model::cluster::findings::Severity;
 use crate::session::actions::Stage;
 
 impl App {

@@ -10,11 +10,11 @@ mod target;
 mod times;
 
 use super::App;
-use super::event::Effect;
+use crate::session::effect::Effect;
 use super::screen::Overlay;
 use crate::action::intent::Intent;
 
-pub use crate::session::actions::{CurrentAction, Offer, Stage};
+pub use crate::session::actions::{Stage, Offer, StoreReading, CurrentAction};
 pub use status_line::StatusLine;
 
 impl App {

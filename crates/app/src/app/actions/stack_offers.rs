@@ -5,7 +5,7 @@ use crate::app::App;
 use crate::model::tools::outage::stored::STOP_MARK;
 use crate::model::tools::outage::survival::SURVIVAL_OPTION;
 use crate::session::actions::Offer;
-use crate::situation::operands::{ResyncAtStop, StackTask};
+use crate::situation::{ResyncAtStop, StackTask};
 
 impl App {
     /// What starts something comes first.

@@ -7,7 +7,7 @@ mod click;
 mod field;
 mod view;
 
-pub use click::FormSpot;
+pub(crate) use click::FormSpot;
 pub use field::{ChoiceRisk, FieldChoice, FieldInput, FormField};
 pub(crate) use view::FormView;
 

@@ -1,6 +1,6 @@
 //! All events, newest first, with a heading for each day.
 
-use crate::model::Severity;
+use crate::model::cluster::findings::Severity;
 use crate::model::units::count;
 use crate::pages::failures::source_note;
 use crate::text::clock::{date, zone};

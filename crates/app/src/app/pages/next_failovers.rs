@@ -3,7 +3,7 @@
 use super::service::takeover_line;
 use crate::app::App;
 use crate::model::Failovers;
-use crate::model::values::claim::ClaimWord;
+use crate::model::claim::ClaimWord;
 use crate::text::{Line, PageBuilder, Tone};
 
 pub fn lines(app: &App, width: usize) -> Vec<Line> {

@@ -3,7 +3,7 @@
 use crate::app::App;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
-use crate::model::values::claim::{Claim, ClaimWord};
+use crate::model::claim::{Claim, ClaimWord};
 use crate::pages::matrix::{put_reason, reboot_verdict};
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use crate::session::QueryKind;

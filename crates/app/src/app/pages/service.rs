@@ -3,8 +3,8 @@
 use crate::app::App;
 use crate::model::tools::chain::VolumeChain;
 use crate::model::units::joined;
-use crate::model::values::claim::ClaimWord;
-use crate::model::{Item, NodeName, Primitive, ReplicaVolume, Takeover};
+use crate::model::claim::ClaimWord;
+use crate::model::{Item, NodeName, Primitive, Takeover, ReplicaVolume};
 use crate::session::DurationRecord;
 use crate::text::clock::moment;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone, list_lines};

@@ -20,8 +20,8 @@ use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
 use super::{App, Subject};
 use crate::model::tools::pacemaker::tree::ResourcePath;
-use crate::model::values::claim::Claim;
-use crate::model::{Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, Takeover};
+use crate::model::claim::Claim;
+use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Takeover, ReplicaSet};
 use crate::session::client::is_service;
 use crate::wire::Stepwise;
 

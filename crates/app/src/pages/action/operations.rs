@@ -1,7 +1,6 @@
 //! The commands of hatui, and the operations of the cluster.
 
-use crate::action::StepNode;
-use crate::action::plan::ActionPlan;
+use crate::action::plan::{ActionPlan, StepNode};
 use crate::forecast::preview::{in_order, phrase};
 use crate::model::{Change, ChangeKind, Finding, FindingKey, NodeName, Simulation, Text};
 use crate::session::Session;

@@ -2,12 +2,12 @@
 
 use super::operations::{put_commands, put_operations};
 use super::sections::{put_places, put_undo, undo_on};
-use crate::action::plan::ActionPlan;
+use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::action::review::SummaryLevel;
-use crate::action::{PreviewRequest, TemporaryChange};
+use crate::action::journal::TemporaryChange;
 use crate::forecast::preview::Preview;
-use crate::model::values::claim::ClaimStanding;
-use crate::model::values::phrases::DATA_LOSS;
+use crate::model::claim::ClaimStanding;
+use crate::model::phrases::DATA_LOSS;
 use crate::model::{Fix, shell};
 use crate::pages::action_edit::put_differences;
 use crate::session::Session;

@@ -6,7 +6,7 @@ use super::{ActionKeys, COMMANDS, COPY};
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::{ActionVerdict, OutagePhase, OutageTimeline, Outcome};
-use crate::model::values::phrases::DATA_LOSS;
+use crate::model::phrases::DATA_LOSS;
 use crate::pages::phases;
 use crate::session::Session;
 use crate::session::actions::{CurrentAction, Stage};

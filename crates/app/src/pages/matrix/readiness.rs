@@ -2,7 +2,7 @@
 
 use super::{SameAnswers, by_result, result_label};
 use crate::model::units::list;
-use crate::model::values::claim::{ClaimKind, ClaimWord, REBOOT_TITLE};
+use crate::model::claim::{ClaimKind, ClaimWord, REBOOT_TITLE};
 use crate::model::{Cluster, Fenceability, NodeName};
 use crate::session::{QueryKind, Session};
 use crate::text::{Line, PageBuilder, Tone, padded};

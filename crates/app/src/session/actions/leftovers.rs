@@ -2,9 +2,9 @@
 
 use super::{Actions, Offer};
 use crate::action::intent::Intent;
-use crate::action::journal::JournalEntry;
+use crate::action::journal::{JournalEntry, TemporaryChange};
 use crate::action::plan::ActionPlan;
-use crate::action::{Outcome, TemporaryChange};
+use crate::action::Outcome;
 use crate::session::DurationRecord;
 use crate::session::context::{SessionContext, SessionNews};
 use crate::session::effect::Effect;

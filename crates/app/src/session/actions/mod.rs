@@ -33,7 +33,7 @@ pub use audit::{Audit, DurationRecord};
 pub(crate) use measured::RecordedTime;
 pub(super) use previewing::PreviewQueries;
 pub use undo_list::StoreReading;
-pub(crate) use undo_list::UndoList;
+use undo_list::UndoList;
 
 /// The number of stored durations.
 const MAX_TIMES: usize = 200;

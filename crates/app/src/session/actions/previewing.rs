@@ -3,8 +3,7 @@
 use core::time::Duration;
 
 use crate::action::intent::Intent;
-use crate::action::plan::ActionPlan;
-use crate::action::{PreviewRequest, StepNode};
+use crate::action::plan::{ActionPlan, PreviewRequest, StepNode};
 use crate::forecast::preview::Preview;
 use crate::forecast::settle::Forecast;
 use crate::model::tools::drbd::openers::Openers;
@@ -14,8 +13,7 @@ use crate::session::effect::NodeJob;
 use crate::session::forecast::{ForecastRun, ReturnRun};
 use crate::session::openers::OpenerReading;
 use crate::session::runs::CommandResult;
-use crate::situation::native;
-use crate::situation::operands::FenceAction;
+use crate::situation::{native, FenceAction};
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The time limit of a dry run.

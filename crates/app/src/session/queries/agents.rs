@@ -8,7 +8,7 @@ use super::{ModelChange, NodeQuery};
 use crate::forecast::whatif;
 use crate::model::tools::pacemaker::agents::{AgentFailure, AgentQuestion};
 use crate::model::{QueryAnswer, Text};
-use crate::observe::{agents, read_agent_metadata};
+use crate::observe::agents::{self, read_agent_metadata};
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::{Effect, NodeJob};

@@ -36,8 +36,10 @@ use crate::wire::{RunId, Stamp};
 pub use copies::CopiesQuery;
 pub use failover::CheckScope;
 pub(crate) use logs::LogReading;
-pub use logs::{LogSubject, Logs};
-pub use series::{Query, QueryKind};
+pub(crate) use logs::LogSubject;
+pub use logs::Logs;
+pub(crate) use series::Query;
+pub use series::QueryKind;
 pub use why::Explanation;
 
 /// Why no simulation was run.

@@ -1,7 +1,7 @@
 //! The preview of removing a left-over constraint, for its details page.
 
 use super::{ModelChange, NodeQuery, ShownAnswer};
-use crate::action::PreviewRequest;
+use crate::action::plan::PreviewRequest;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 use crate::forecast::preview::{Preview, PreviewStep};

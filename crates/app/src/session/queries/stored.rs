@@ -15,7 +15,7 @@ use crate::session::actions::Stage;
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::situation::operands::StackTask;
+use crate::situation::StackTask;
 use crate::situation::remark::Refusal;
 use crate::wire::{Argv, RunId};
 
@@ -74,7 +74,7 @@ impl StoredReading {
             }
         }
         if let Some(cib) = output.cib.as_ref().filter(|_| self.with_peers)
-            && let Some(command) = stored::power_command(cib.configuration(), &self.node)
+            && let Some(command) = crate::observe::stored::power::power_command(cib.configuration(), &self.node)
         {
             self.follow_ups.push_back(FollowUp { command, database: None });
         }

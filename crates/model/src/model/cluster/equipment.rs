@@ -22,11 +22,14 @@ use crate::model::values::text::Text;
 
 pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts, unread_members};
 pub use data::{DataCheck, LocalData};
-pub(crate) use data::{DataReport, DataTrace, TraceKind};
+use data::DataReport;
+pub(crate) use data::{DataTrace, TraceKind};
 pub use needs::ServiceNeeds;
 pub(crate) use programs::NamedProgram;
-pub use programs::{MissingProgram, ProgramCheck, ProgramUse};
-pub(crate) use trouble::{ChangedFile, NamedAsset, NodeInventory};
+pub(crate) use programs::{MissingProgram, ProgramUse};
+pub use programs::ProgramCheck;
+pub(crate) use trouble::{ChangedFile, NamedAsset};
+use trouble::NodeInventory;
 pub use trouble::{TroubleComparison, TroubledNode};
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

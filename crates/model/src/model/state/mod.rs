@@ -23,12 +23,12 @@ use crate::model::values::ids::{CibVersion, NodeId, NodeName, RingId};
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
 
-mod copies;
-mod replicas;
+pub mod copies;
+pub mod replicas;
 
-pub use copies::{ConnectionEnd, PromotionRisk, RemainingCopies};
 pub(super) use replicas::host_names;
-pub use replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VerifyResult, VolumeCopy};
+pub(crate) use replicas::{CopyPair, DrbdConnection, VerifyResult, VolumeCopy};
+use replicas::ReplicaSet;
 
 /// The state of a cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

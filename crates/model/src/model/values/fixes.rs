@@ -24,7 +24,7 @@ macro_rules! fix {
 /// A command. Each value is one argument, whatever it contains.
 #[macro_export]
 macro_rules! argv {
-    ($program:expr $(, $argument:expr)* $(,)?) => { $crate::model::values::fixes::command($program, &[$(&$argument),*]) };
+    ($program:expr $(, $argument:expr)* $(,)?) => { $crate::model::command($program, &[$(&$argument),*]) };
 }
 
 /// An action of hatui: `own!["node", "online", node]`. The shell shows `hatui node online …`, and the screen `:node online …`.

@@ -5,10 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::NodeName;
 use crate::model::tools::cib::{CibDocument, CibElement};
 use crate::observe::{fence_setup, public_value};
-use crate::Value;
 use crate::adopt::describe::{HIDDEN, describe_with, devices_of, parameters};
 use crate::plan::{Level, Planner};
-use crate::spec::Spec;
+use crate::spec::{Spec, Value};
 
 /// The values of a specification that can be compared with the machines, by name.
 fn values(spec: &Spec) -> BTreeMap<String, String> {

@@ -14,8 +14,8 @@ use crate::facts::{Mount, PathContent};
 use crate::inventory::ConfiguredResource;
 use crate::os::Need;
 use crate::plan::Level;
-use crate::spec::{Volume, is_system_unit, network_flaw};
-use crate::{Job, MachineId, Net};
+use crate::spec::{Volume, is_system_unit, network_flaw, Net};
+use crate::{Job, MachineId};
 
 /// The users of a mount that its agent cannot kill: the name in the report, what it is, and the fix.
 const KERNEL_HOLDERS: [[&str; 3]; 3] = [

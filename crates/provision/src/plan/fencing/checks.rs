@@ -12,7 +12,8 @@ use crate::model::tools::known_agents::{FenceTool, FenceTraits};
 use crate::observe::fence_setup;
 use crate::observe::setup::plugs::DeviceReader;
 use crate::plan::{Level, Planner};
-use crate::{Agent, Sbd, Secret, Value};
+use crate::spec::{Agent, Secret, Value};
+use crate::Sbd;
 
 /// The time to turn off a node, in seconds.
 const POWER_OFF: u32 = 5;

@@ -3,8 +3,8 @@
 use super::{DataDisk, Guest};
 use crate::format::MACHINE_METADATA;
 use crate::pool::{data, seed, system};
-use crate::spec::Spec;
-use crate::{Machines, Node};
+use crate::spec::{Spec, Node};
+use crate::Machines;
 
 /// The XML namespace of hatui's metadata.
 pub(super) const NAMESPACE: &str = "https://hatui.dev/provision";

@@ -3,7 +3,8 @@
 use super::{Guest, checks};
 use crate::facts::{ClosedFolder, LoginObstacle};
 use crate::plan::{Level, Planner, Section, fencing};
-use crate::{Host, Node};
+use crate::Host;
+use crate::spec::Node;
 use crate::wire::Argv;
 
 /// `guest`: the first machine that is still to be made there.

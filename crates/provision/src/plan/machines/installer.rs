@@ -7,8 +7,8 @@ use serde_json::{Map, Value, json};
 use super::{Guest, Planner, checks, host, iso, layers, seed, unfinished, virsh};
 use crate::facts::{Installer, PathContent};
 use crate::plan::{Level, mirror};
-use crate::spec::PackageAccess;
-use crate::{Host, Input, Job, MachineId, Machines, Medium, Net};
+use crate::spec::{PackageAccess, Net};
+use crate::{Host, Input, Job, MachineId, Machines, Medium};
 use crate::wire::Argv;
 
 const PATH: &str = "/etc/hatui/install-image";

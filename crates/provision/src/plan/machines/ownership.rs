@@ -4,8 +4,8 @@ use core::net::IpAddr;
 
 use super::{Guest, domain, virsh};
 use crate::plan::{Level, Planner, identity};
-use crate::spec::Spec;
-use crate::{Facts, Input, MachineId, Node, Probe};
+use crate::spec::{Spec, Node};
+use crate::{Facts, Input, MachineId, Probe};
 
 /// The id of the cluster in the metadata of the machine of a node.
 pub(in crate::plan) fn cluster_id<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<&'a str> {

@@ -2,8 +2,8 @@
 
 use super::{Guest, checks, domain, fencing, installer, unfinished};
 use crate::plan::{Level, Planner};
-use crate::spec::Spec;
-use crate::{Facts, Job, Node, Probe, pool};
+use crate::spec::{Spec, Node};
+use crate::{Facts, Job, Probe, pool};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
 pub(in crate::plan) fn remove_all(planner: &mut Planner<'_>, data: &[String]) {

@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui_provision::spec::Spec;
-use hatui_provision::{
-    Address, Disk, Drbd, Facts, File, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Unit,
-};
+use hatui_provision::spec::{Spec, Net};
+use hatui_provision::{Address, Disk, Drbd, Facts, File, Host, Input, KeyPair, Machine, NewKeys, Probe, Unit};
 use proptest::test_runner::{Config as ProptestConfig, RngSeed};
 
 /// Compares a text with its golden file in `snapshots/provision`.

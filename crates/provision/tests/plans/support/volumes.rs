@@ -7,7 +7,7 @@ use super::fixtures::facts;
 
 /// The plan with only those checks that are about the volume.
 pub(crate) fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
-    let mut plan = hatui_provision::plan::plan(spec, &facts(machines));
+    let mut plan = hatui_provision::plan(spec, &facts(machines));
     plan.checks.retain(|check| ["store", "disk", "DRBD", "drbd"].iter().any(|word| check.what.contains(word)));
     plan
 }

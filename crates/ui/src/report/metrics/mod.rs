@@ -17,7 +17,8 @@ use super::current;
 use super::json::node_name;
 use crate::model::tools::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::tools::fencing::evidence::DeviceState;
-use crate::model::{Cluster, Feed, Primitive, Severity, Takeover, Verdict};
+use crate::model::{Cluster, Feed, Primitive, Takeover, Verdict};
+use crate::model::cluster::findings::Severity;
 use crate::session::Session;
 use crate::wire::Stamp;
 

@@ -7,7 +7,7 @@ use ratatui::widgets::{Clear, Widget};
 use crate::app::event::{Hit, LineHit};
 use crate::app::screen::Overlay;
 use crate::pages::drill::confirmation;
-use crate::session::actions::Offer;
+use crate::app::actions::Offer;
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

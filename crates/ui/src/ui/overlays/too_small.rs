@@ -3,8 +3,8 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use crate::app::MIN_SIZE;
-use crate::model::verdict_word;
+use crate::app::screen::MIN_SIZE;
+use crate::model::cluster::headline::verdict_word;
 use crate::text::Tone;
 use crate::ui::scene::Scene;
 use crate::ui::widgets::line::{after, put, width, wrap};

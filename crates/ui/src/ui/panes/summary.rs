@@ -2,7 +2,8 @@
 
 use super::empty;
 use crate::app::Pane;
-use crate::model::{DrbdMode, Feed, ReplicaSet, ReplicaVolume};
+use crate::model::reports::observation::DrbdMode;
+use crate::model::{Feed, ReplicaSet, ReplicaVolume};
 use crate::text::{Tone, copy_lines, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -6,7 +6,7 @@ use ratatui::style::Modifier;
 
 use super::{at_most, boxes_per_row, lanes, put_centred, stack};
 use crate::app::{NodeTrouble, PlacedService, Presence};
-use crate::model::values::claim::ClaimWord;
+use crate::model::claim::ClaimWord;
 use crate::model::{Item, NodeRow};
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::panes::node_label;

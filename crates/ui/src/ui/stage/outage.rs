@@ -5,8 +5,8 @@ use ratatui::layout::Rect;
 
 use super::{large_text, put_centred_lines};
 use crate::app::{Recovery, StageFigure};
-use crate::model::values::claim::ClaimWord;
-use crate::model::values::phrases::NOT_CHECKED;
+use crate::model::claim::ClaimWord;
+use crate::model::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover, units};
 use crate::pages::drill::span_text;
 use crate::pages::phases as bar;

@@ -6,8 +6,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 
-use crate::model::Text;
-use crate::model::values::text::is_plain;
+use crate::model::{Text, is_plain};
 pub(in crate::ui) use crate::text::cut;
 use crate::text::{Line, PageBuilder, Tone};
 use crate::ui::symbols;

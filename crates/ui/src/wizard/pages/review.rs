@@ -2,7 +2,8 @@
 
 use super::{WizardScreen, wrapped};
 use crate::provision::untested_routes;
-use crate::report::{overview_with_machines, step_lines};
+use crate::report::overview_with_machines;
+use crate::report::provision::step_lines;
 use crate::text::{Line, Tone};
 use crate::wizard::Wizard;
 

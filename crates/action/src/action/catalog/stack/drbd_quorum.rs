@@ -6,8 +6,7 @@
 use super::volume::StartingVolume;
 use super::{Hindrance, PlanDraft};
 use crate::model::tools::outage::survival::SUSPENDED_MARK;
-use crate::model::values::fixes::quoted;
-use crate::model::{DrbdName, Fix, NodeName};
+use crate::model::{DrbdName, Fix, NodeName, quoted};
 use crate::wire::Argv;
 
 const OPTION: &str = "^([[:space:]]*quorum(-minimum-redundancy)?[[:space:]]+)";

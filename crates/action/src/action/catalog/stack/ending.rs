@@ -1,7 +1,7 @@
 //! What the verdict says when a plan for the stack has ended, or was cancelled.
 
 use super::{ActionPlan, Expect, Intent, ResyncAtStop, Situation, StackState, StackTask, list, resync, survive};
-use crate::model::values::phrases::FIX;
+use crate::model::phrases::FIX;
 use crate::model::{Fix, NodeName, Remedy, fix, own};
 use crate::situation::remark::RemarkKind;
 

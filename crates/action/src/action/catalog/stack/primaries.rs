@@ -4,8 +4,7 @@
 
 use super::{ConnectedMember, PlanDraft, Situation};
 use crate::action::stack_state::primaries;
-use crate::model::values::fixes::quoted;
-use crate::model::{DrbdName, Fix, NodeName, Role};
+use crate::model::{DrbdName, Fix, NodeName, Role, quoted};
 
 /// The DRBD resources that are Primary on a node without Pacemaker.
 pub(super) fn outside_pacemaker<'a>(

@@ -12,8 +12,7 @@ use crate::action::full_stop::{self, StopStep};
 use crate::forecast::whatif::shutdown_steps;
 use crate::model::tools::cib::is_true;
 use crate::model::tools::outage::stored::{STOP_OPTION, StoredCib};
-use crate::model::values::fixes::quoted;
-use crate::model::{Fix, NodeName, NodeState, QuorumPolicy, fix, own};
+use crate::model::{Fix, NodeName, NodeState, QuorumPolicy, fix, own, quoted};
 use crate::situation::remark::{RemarkKind, RemarkMessage};
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {

@@ -18,8 +18,7 @@ use super::{
 use crate::action::stack_state::sign_of_life;
 use crate::model::tools::known_agents::{FenceSwitch, FenceTraits};
 use crate::model::tools::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
-use crate::model::values::fixes::quoted;
-use crate::model::{DrbdName, DrbdRole, Fix, NodeName, NodeState, Remedy, fix, own};
+use crate::model::{DrbdName, DrbdRole, Fix, NodeName, NodeState, Remedy, fix, own, quoted};
 use crate::situation::operands::{DrbdTask, FenceAction};
 use crate::situation::remark::RemarkMessage;
 use crate::wire::Argv;

@@ -12,8 +12,7 @@ use crate::observe::{equipment_argv, read_equipment};
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::situation::RemarkLevel;
-use crate::situation::remark::Remark;
+use crate::situation::remark::{Remark, RemarkLevel};
 use crate::wire::{Argv, NodeKey, RunId};
 
 const TIMEOUT: Duration = Duration::from_secs(20);

@@ -3,7 +3,8 @@
 use crate::model::cluster::copies::changes::{DataEffectKind, InstanceMoves};
 use crate::model::cluster::readiness::Failovers;
 use crate::model::cluster::reducer::Cluster;
-use crate::model::state::{ClusterState, ReplicaSet};
+use crate::model::state::ClusterState;
+use crate::model::state::replicas::ReplicaSet;
 use crate::model::tools::copies::{CopyLoss, CopySet, amount};
 use crate::model::values::claim::ClaimCondition::{Copies, Services};
 use crate::model::values::claim::{Claim, ClaimEvidence, ClaimKind, ClaimStanding, WritePause};

@@ -4,7 +4,7 @@
 //! would allow that comes after the way that loses nothing.
 
 use crate::model::cluster::reducer::Cluster;
-use crate::model::state::ReplicaSet;
+use crate::model::state::replicas::ReplicaSet;
 use crate::model::tools::drbd::replication::DiskState;
 use crate::model::tools::pacemaker::config::LeftoverKind;
 use crate::model::tools::pacemaker::member::NodeKind;

@@ -5,7 +5,7 @@
 use core::time::Duration;
 
 use crate::model::cluster::reducer::Cluster;
-use crate::model::state::Resync;
+use crate::model::state::replicas::Resync;
 use crate::wire::Stamp;
 
 /// The longest delay that is waited for. A rule with a longer one must take its start from the data, as `operation-slow` does.

@@ -6,7 +6,7 @@ use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, critical, raise, unknown, warning};
 use crate::model::reports::connection::Feed;
-use crate::model::state::ReplicaSet;
+use crate::model::state::replicas::ReplicaSet;
 use crate::model::tools::drbd::replication::{DrbdPolicies, DrbdRole};
 use crate::model::tools::known_agents::{AgentData, KnownAgent};
 use crate::model::tools::pacemaker::member::NodeState;

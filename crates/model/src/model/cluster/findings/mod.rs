@@ -79,11 +79,12 @@ mod topic;
 mod unfencing;
 mod values;
 
-pub use crate::model::tools::pacemaker::status::UNFENCE;
+pub(crate) use crate::model::tools::pacemaker::status::UNFENCE;
 pub use checks::names as rule_names;
 pub(crate) use config::drbd_fence_removal;
 pub use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
-pub use finding::{Evidence, Finding, FindingKey, Quote};
+pub use finding::{Evidence, Finding, FindingKey};
+pub use finding::Quote;
 pub use foretold::TroubledAction;
 pub use ignored::{FindingPattern, PatternError};
 pub(super) use instances::surplus_instances;
@@ -96,7 +97,8 @@ pub use topic::Topic;
 pub use unfencing::Unfencing;
 
 pub use super::claims::health::Verdict;
-pub(super) use checks::{named, run_rules};
+use checks::named;
+pub(super) use checks::run_rules;
 
 states! {
     /// The severity of a finding or event.

@@ -37,5 +37,7 @@ mod resource;
 pub(crate) mod uses;
 pub(crate) mod voids;
 
-pub use fence::{FencePlug, FenceSwitch, FenceTool, FenceTraits, KnownFenceAgent};
-pub use resource::{AgentData, AgentJob, DatabaseKind, KnownAgent, creates_cards, creates_devices, program_of};
+pub(crate) use fence::FencePlug;
+pub use fence::{FenceSwitch, FenceTool, FenceTraits, KnownFenceAgent};
+pub(crate) use resource::{AgentData, DatabaseKind, creates_cards, creates_devices};
+pub use resource::{AgentJob, KnownAgent, program_of};

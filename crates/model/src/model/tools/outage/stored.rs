@@ -14,8 +14,10 @@ pub use cib::{
 pub(crate) use cib::{HandlerConstraint, StoredMember};
 pub(crate) use copy::StoredVolume;
 pub use copy::{DrbdFile, StoredCopy, threshold};
-pub use database::{ControlData, CopyMarks, NewestCopy, StoredCopies, StoredDatabase, VetoAttribute};
-pub use forecast::{ForecastQuestion, Forecasts, StartedCluster};
+pub(crate) use database::{ControlData, CopyMarks, StoredDatabase, VetoAttribute};
+pub use database::{NewestCopy, StoredCopies};
+pub use forecast::{ForecastQuestion, StartedCluster};
+pub(crate) use forecast::Forecasts;
 
 use std::collections::BTreeMap;
 
