@@ -21,7 +21,7 @@ use crate::input::{self, quoted};
 
 /// The address of a node, as given by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NodeAddress {
+pub(crate) struct NodeAddress {
     /// The user, if given.
     pub user: Option<String>,
     /// A host name, address or ssh alias.
@@ -32,7 +32,7 @@ pub struct NodeAddress {
 
 impl NodeAddress {
     /// Parses `[USER@]HOST[:PORT]`. An IPv6 address with a port must be in brackets.
-    pub fn parse(text: &str) -> Result<Self, UserError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, UserError> {
         let bad = |why: &str| {
             Err(UserError::usage(
                 format!("invalid node address {}: {why}", quoted(text)),

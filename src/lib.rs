@@ -9,7 +9,7 @@
 pub mod cli;
 pub mod commands;
 pub mod config;
-pub mod error;
+mod error;
 pub mod runtime;
 pub mod transport;
 

@@ -41,7 +41,7 @@ pub struct StateChange<'a> {
 
 /// What a line means for a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Relevance {
+pub(crate) enum Relevance {
     /// It has [events](DrbdLine::events).
     Understood,
     /// It reports a trouble for which there is no event.
@@ -106,7 +106,7 @@ impl<'a> DrbdLine<'a> {
     }
 
     /// What the line means for a history.
-    pub fn relevance(self) -> Relevance {
+    pub(crate) fn relevance(self) -> Relevance {
         if self.events().next().is_some() {
             Relevance::Understood
         } else if self.changes().next().is_none() && warning::is_warning(self.message()) {

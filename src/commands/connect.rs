@@ -37,7 +37,7 @@ pub(super) async fn set_up_or_connect(context: &Context, nodes: &[String]) -> Re
 
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
 /// the settings of its cluster in `clusters.toml`.
-pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
+pub(crate) async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
     let selected = selected(context, nodes).await?;
     let mut failed = 0_u8;
     for (SelectedNode { address, local }, settings) in

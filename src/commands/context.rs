@@ -41,7 +41,7 @@ const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 
 /// The options and the environment of a command.
 #[derive(Debug, Clone)]
-pub struct Context {
+pub(crate) struct Context {
     pub(super) options: Options,
     pub(super) files: GivenFiles,
     /// The value of `--client`.
@@ -95,7 +95,7 @@ pub(super) fn named_scenario(name: &str) -> Result<Scenario, UserError> {
 
 impl Context {
     /// Reads the environment.
-    pub fn new(options: Options) -> Self {
+    pub(crate) fn new(options: Options) -> Self {
         let paths = HostPaths {
             home: home_dir(),
             xdg_runtime: std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from),

@@ -55,7 +55,7 @@ fn warmed_up(context: &Context, name: &str, seed: u64) -> Result<SelectedCluster
 }
 
 /// Lists the scenarios.
-pub fn scenarios() -> Result<ExitCode, UserError> {
+pub(crate) fn scenarios() -> Result<ExitCode, UserError> {
     for name in Scenario::names() {
         let about = Scenario::named(name).map(|scenario| scenario.about().to_owned()).unwrap_or_default();
         print(&format!("{name:12}  {about}\n"))?;

@@ -62,7 +62,7 @@ use crate::runtime::stream::Stream;
 use crate::secrets::Outgoing;
 
 /// Writes to standard output; `false`: the reader closed the pipe, which is not an error.
-pub fn print(text: &str) -> Result<bool, UserError> {
+pub(crate) fn print(text: &str) -> Result<bool, UserError> {
     send(&Outgoing::of(text))
 }
 

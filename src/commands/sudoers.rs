@@ -18,10 +18,6 @@ pub enum Allow {
     Act,
 }
 
-/// Prints the rules.
-pub fn sudoers(user: &str, allow: Allow) -> Result<ExitCode, UserError> {
-    print_rules(user, allow, SudoDialect::Sudo)
-}
 
 pub(super) fn print_rules(user: &str, allow: Allow, dialect: SudoDialect) -> Result<ExitCode, UserError> {
     print_for(user, &text_for(user, allow, dialect))

@@ -5,7 +5,7 @@ use crate::ui::{Appearance, Symbols, Theme};
 
 /// The environment variables that affect colours and symbols.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Environment {
+pub(crate) struct Environment {
     /// Whether `NO_COLOR` is set and not empty.
     pub no_color: bool,
     /// `TERM`.
@@ -20,7 +20,7 @@ pub struct Environment {
 
 impl Environment {
     /// Whether the locale uses UTF-8.
-    pub fn is_utf8(&self) -> bool {
+    pub(crate) fn is_utf8(&self) -> bool {
         let locale = self.locale.to_ascii_lowercase();
         locale.contains("utf-8") || locale.contains("utf8")
     }
@@ -32,7 +32,7 @@ impl Environment {
 }
 
 /// The appearance for the requested theme and the environment.
-pub fn appearance_for(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_offset: i32) -> Appearance {
+pub(crate) fn appearance_for(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_offset: i32) -> Appearance {
     let theme = match theme {
         ThemeChoice::Dark => Theme::Dark,
         ThemeChoice::Light => Theme::Light,

@@ -88,7 +88,7 @@ pub(crate) fn instant() -> Instant {
 }
 
 /// The current offset of local time from UTC in seconds; 0 if the time zone is unknown.
-pub fn utc_offset_seconds() -> i32 {
+pub(crate) fn utc_offset_seconds() -> i32 {
     jiff::ZonedDateTime::now().offset().seconds()
 }
 

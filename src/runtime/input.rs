@@ -32,7 +32,7 @@ pub(super) fn mouse(raw: MouseEvent, hits: &HitMap) -> Option<Mouse> {
 }
 
 /// The key of a terminal event; `None` if it is another event, or hatui does not use the key. A key with Alt is Esc.
-pub fn key(raw: &Raw) -> Option<Key> {
+pub(crate) fn key(raw: &Raw) -> Option<Key> {
     match raw {
         _ if is_joined_to_esc(raw) => Some(Key::Esc),
         Raw::Key(key) if key.kind != KeyEventKind::Release => key_of(key.code, key.modifiers),

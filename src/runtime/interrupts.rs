@@ -8,7 +8,7 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 
 /// The signal handlers. While they exist, these signals do not kill the process.
 #[derive(Debug)]
-pub struct Interrupts {
+pub(crate) struct Interrupts {
     terminate: Signal,
     /// `None`: ignored since the start of hatui.
     hangup: Option<Signal>,
@@ -17,7 +17,7 @@ pub struct Interrupts {
 
 /// A received signal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Interrupt {
+pub(crate) enum Interrupt {
     /// SIGINT, as from Ctrl-C.
     Key,
     /// SIGTERM.
@@ -28,7 +28,7 @@ pub enum Interrupt {
 
 impl Interrupts {
     /// Installs the handlers. With `nohup`, SIGHUP stays ignored.
-    pub fn listen() -> Result<Self> {
+    pub(crate) fn listen() -> Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
             interrupt: signal(SignalKind::interrupt())?,
@@ -37,7 +37,7 @@ impl Interrupts {
     }
 
     /// Waits for the next signal.
-    pub async fn next(&mut self) -> Interrupt {
+    pub(crate) async fn next(&mut self) -> Interrupt {
         let Self { terminate, hangup, interrupt } = self;
         let hung_up = async {
             match hangup {

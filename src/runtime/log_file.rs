@@ -39,7 +39,7 @@ impl Log for FileLogger {
 }
 
 /// Starts the log, in a file that only the user can read.
-pub fn start(path: &Path) -> Result<(), UserError> {
+pub(crate) fn start(path: &Path) -> Result<(), UserError> {
     let file = private_file(path).map_err(|error| {
         let what = format!("cannot write the log {}", path.display());
         UserError::outside(what, error.to_string(), "choose another file with --log")

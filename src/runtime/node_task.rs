@@ -36,7 +36,7 @@ pub(super) const START_TIMEOUT: Duration = Duration::from_secs(10);
 const NEVER: Duration = Duration::from_hours(24 * 365);
 
 /// The most connections that are opened at the same time: sshd and jump hosts refuse more.
-pub const CONNECTING: usize = 5;
+pub(crate) const CONNECTING: usize = 5;
 
 /// A node to monitor.
 #[derive(Debug, Clone)]

@@ -20,7 +20,7 @@ use crate::wire::{Exit, NodeKey, without_domain};
 
 /// The selected nodes and their settings.
 #[derive(Debug, Clone)]
-pub struct Selection {
+pub(crate) struct Selection {
     /// The name of the cluster in `clusters.toml`.
     pub title: Option<String>,
     /// The nodes.
@@ -41,7 +41,7 @@ impl Selection {
 
 /// Paths and host name from the environment.
 #[derive(Debug, Clone, Default)]
-pub struct HostPaths {
+pub(crate) struct HostPaths {
     /// The home directory.
     pub home: Option<PathBuf>,
     /// `$XDG_RUNTIME_DIR`.

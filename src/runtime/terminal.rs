@@ -169,7 +169,7 @@ pub(super) fn ask_for_background() -> io::Result<()> {
 }
 
 /// Restores the terminal, if it was set up. Errors are ignored: nothing could show them.
-pub fn restore() {
+pub(crate) fn restore() {
     leave();
     let _ = output_queue::finish();
 }
@@ -209,7 +209,7 @@ fn print_pending() {
 
 /// Installs the panic hook of a full screen. A panic on the drawing thread restores the terminal and is printed there. On any
 /// other thread the screen stays, and the message is passed to `on_panic`; the report follows when the screen is closed.
-pub fn install_panic_hook(on_panic: impl Fn(String) + Send + Sync + 'static) {
+pub(crate) fn install_panic_hook(on_panic: impl Fn(String) + Send + Sync + 'static) {
     let report = std::panic::take_hook();
     let drawing = std::thread::current().id();
     std::panic::set_hook(Box::new(move |info| {

@@ -11,7 +11,7 @@ const LOCK: &str = "lock";
 
 /// The folder for temporary files: `$XDG_RUNTIME_DIR/hatui`, else `/tmp/hatui-UID`. Only the user may access it: it contains
 /// the configuration for ssh.
-pub fn runtime_directory(xdg_runtime: Option<&Path>) -> Result<PathBuf> {
+pub(crate) fn runtime_directory(xdg_runtime: Option<&Path>) -> Result<PathBuf> {
     private_directory(xdg_runtime, Path::new("/tmp"), rustix::process::geteuid().as_raw())
 }
 
@@ -37,7 +37,7 @@ fn is_own(path: &Path, uid: u32, refused: u32) -> bool {
 }
 
 /// Opens a file that only the user may read, to append to it. It is created if missing.
-pub fn private_file(path: &Path) -> Result<File> {
+pub(crate) fn private_file(path: &Path) -> Result<File> {
     File::options().create(true).append(true).mode(0o600).open(path)
 }
 

@@ -35,7 +35,7 @@ const NO_CONNECT_TIMEOUT: Duration = Duration::from_mins(10);
 ///
 /// `options`: from `clusters.toml`. `user`: the user's configuration (`~/.ssh/config`, or another file), which `-F` would
 /// replace.
-pub fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
+pub(crate) fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
     let mut text = String::new();
     let configured = options.iter().map(|(name, value)| (name.as_str(), value.as_str()));
     for (name, value) in REQUIRED.into_iter().chain(configured).chain(TIMEOUTS) {

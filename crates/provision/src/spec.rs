@@ -100,7 +100,7 @@ impl Spec {
     }
 
     /// The volumes of which a node has a copy.
-    pub fn volumes_on(&self, node_index: usize) -> impl Iterator<Item = &Volume> {
+    pub(crate) fn volumes_on(&self, node_index: usize) -> impl Iterator<Item = &Volume> {
         self.volumes.iter().filter(move |volume| volume.nodes.contains(&node_index))
     }
 
@@ -126,7 +126,7 @@ impl Spec {
     }
 
     /// Whether there are fence devices besides SBD.
-    pub fn has_fence_devices(&self) -> bool {
+    pub(crate) fn has_fence_devices(&self) -> bool {
         self.fences_by_host() || self.agents().next().is_some()
     }
 
@@ -136,7 +136,7 @@ impl Spec {
     }
 
     /// The parameters of these agents, for all nodes and for each one.
-    pub fn fence_parameters(&self) -> impl Iterator<Item = (&String, &Value)> {
+    pub(crate) fn fence_parameters(&self) -> impl Iterator<Item = (&String, &Value)> {
         self.agents().flat_map(|agent| agent.parameters.iter().chain(agent.nodes.values().flatten()))
     }
 
@@ -411,12 +411,12 @@ impl Agent {
     }
 
     /// Whether it only cuts a node off shared disks. The node runs on, and writes to its own.
-    pub fn is_fabric(&self) -> bool {
+    pub(crate) fn is_fabric(&self) -> bool {
         FenceTraits::of(&self.name).switches == FenceSwitch::Disks
     }
 
     /// Whether it uses IPMI: each node has a board of its own. Several manufacturers have such boards.
-    pub fn is_ipmi(&self) -> bool {
+    pub(crate) fn is_ipmi(&self) -> bool {
         FenceTraits::of(&self.name).tool == Some(FenceTool::Ipmitool)
     }
 }
@@ -530,7 +530,3 @@ impl fmt::Display for SpecError {
     }
 }
 
-/// A size in bytes: `4 GiB`, `512M`, `1.5 TiB`. Powers of 1024; `None` for anything else and for zero.
-pub fn size(text: &str) -> Option<u64> {
-    input::value::size(text).ok()
-}

@@ -46,7 +46,6 @@ pub use outage_faults::OutageMenuEntry;
 pub use platform::{FencePlatform, PluggedMachine, PowerAction};
 pub use policy::simulate;
 pub use scenario::Scenario;
-use truth::FencingTruth;
 pub use truth::{NodeTruth, RingTruth};
 
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};

@@ -80,7 +80,7 @@ impl StateDir {
     }
 
     /// [`StateDir::read_past`] outside the event loop, without a timeout.
-    pub async fn load_past(&self) -> Option<ClusterEvent> {
+    pub(crate) async fn load_past(&self) -> Option<ClusterEvent> {
         self.in_background(Self::read_past).await.ok().flatten()
     }
 

@@ -19,7 +19,7 @@ states! {
 impl Danger {
     /// The next higher danger.
     #[must_use]
-    pub fn raised(self) -> Self {
+    pub(crate) fn raised(self) -> Self {
         match self {
             Self::Confirm => Self::Name,
             Self::Name | Self::Statement => Self::Statement,

@@ -191,7 +191,7 @@ impl ActionPlan {
     /// The plan, completed from the configuration: the target role to restore after a restart or a demotion. If the
     /// configuration is unknown, the one in the status stays.
     #[must_use]
-    pub fn with_configuration(mut self, skeleton: &Skeleton) -> Self {
+    pub(crate) fn with_configuration(mut self, skeleton: &Skeleton) -> Self {
         if skeleton.resources.is_empty() {
             return self;
         }

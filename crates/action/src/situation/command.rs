@@ -88,7 +88,7 @@ pub mod native {
     }
 
     /// Adds a constraint.
-    pub fn add_constraint(xml: &str) -> Argv {
+    pub(crate) fn add_constraint(xml: &str) -> Argv {
         tool("cibadmin", &["--create", "--scope", "constraints", "--xml-text", xml])
     }
 
@@ -109,7 +109,7 @@ pub mod native {
     }
 
     /// Removes a location constraint by its exact id.
-    pub fn remove_constraint(id: &str) -> Argv {
+    pub(crate) fn remove_constraint(id: &str) -> Argv {
         let xml = CibXml::with_id("rsc_location", id).into_line();
         tool("cibadmin", &["--delete", "--scope", "constraints", "--xml-text", &xml])
     }
@@ -269,7 +269,7 @@ pub mod native {
     }
 
     /// Whether a constraint's id is a valid XML id, and safe as an argument.
-    pub fn is_id(id: &Text) -> bool {
+    pub(crate) fn is_id(id: &Text) -> bool {
         !id.is_empty() && id.chars().all(|c| c.is_alphanumeric() || "-_.:".contains(c)) && !id.starts_with(['-', '.'])
     }
 }

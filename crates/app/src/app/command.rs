@@ -284,7 +284,7 @@ impl Command {
     }
 
     /// The command with this name in the palette.
-    pub fn of_word(word: &str) -> Option<Self> {
+    pub(crate) fn of_word(word: &str) -> Option<Self> {
         KeyPage::Any.entries().iter().find(|entry| entry.word == word).map(|entry| entry.command)
     }
 

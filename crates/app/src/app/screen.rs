@@ -71,7 +71,7 @@ pub enum KeyTarget {
 
 impl Screen {
     /// Whether the terminal is smaller than [`MIN_SIZE`].
-    pub fn is_too_small(&self) -> bool {
+    pub(crate) fn is_too_small(&self) -> bool {
         self.size.0 < MIN_SIZE.0 || self.size.1 < MIN_SIZE.1
     }
 
@@ -317,7 +317,7 @@ impl Overlay {
     }
 
     /// Whether the filter applies to its lines.
-    pub fn is_filtered(&self) -> bool {
+    pub(crate) fn is_filtered(&self) -> bool {
         matches!(
             self,
             Self::Help { .. }

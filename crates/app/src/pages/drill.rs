@@ -228,7 +228,7 @@ pub fn put_preview(session: &Session, page: &mut PageBuilder) {
     }
 }
 
-pub fn put_failed_calls(drill: &Drill, page: &mut PageBuilder) {
+pub(crate) fn put_failed_calls(drill: &Drill, page: &mut PageBuilder) {
     for failure in &drill.evidence.failures {
         page.hanging(Line::of(Tone::Warn, "▲ "), Line::plain(failure));
     }

@@ -10,7 +10,7 @@ const MAX_BAR_WIDTH: usize = 60;
 const SIGNS: [&str; 2] = ["█", "▓"];
 
 /// The tone of the phase with this name, wherever it is shown. None is green, because the service is down in all of them.
-pub fn tone(name: &str) -> Tone {
+pub(crate) fn tone(name: &str) -> Tone {
     match name {
         PhaseLength::DETECTION | PhaseLength::DETECTION_AND_FENCING => Tone::Bad,
         PhaseLength::FENCING => Tone::Warn,

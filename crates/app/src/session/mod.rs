@@ -191,7 +191,7 @@ impl Session {
     }
 
     /// The nodes with stored tool output, in order.
-    pub fn raw_nodes(&self) -> Vec<&NodeKey> {
+    pub(crate) fn raw_nodes(&self) -> Vec<&NodeKey> {
         let mut nodes: Vec<_> = self.feeds.raw.keys().map(|(node, _)| node).collect();
         nodes.dedup();
         nodes

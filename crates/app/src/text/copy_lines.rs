@@ -15,7 +15,7 @@ pub fn tone(copy: &DataCopy) -> Tone {
 }
 
 /// The state as users read it. JSON has [`CopyState::word`].
-pub fn state(copy: &DataCopy) -> &'static str {
+pub(crate) fn state(copy: &DataCopy) -> &'static str {
     match copy.state {
         CopyState::Follows => "replicating",
         CopyState::Apart => "not replicating",

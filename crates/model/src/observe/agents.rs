@@ -14,7 +14,7 @@ use crate::model::tools::pacemaker::agents::{
 };
 use crate::wire::Argv;
 
-pub const PROGRAM: &str = include_str!("agents.sh");
+pub(crate) const PROGRAM: &str = include_str!("agents.sh");
 
 pub const LIMIT: Duration = Duration::from_secs(20);
 

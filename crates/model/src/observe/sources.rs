@@ -24,7 +24,7 @@ use crate::model::Feed;
 use crate::wire::Argv;
 
 /// The maximum interval between two keepalives.
-pub const KEEPALIVE: Duration = Duration::from_secs(5);
+pub(crate) const KEEPALIVE: Duration = Duration::from_secs(5);
 
 /// The time without data after which a connection is closed and opened again.
 pub const STREAM_DEADLINE: Duration = Duration::from_secs(15);

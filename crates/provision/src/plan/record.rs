@@ -24,7 +24,7 @@ fn records(facts: &Facts) -> Vec<Option<NodeRecord>> {
 }
 
 /// Whether hatui made the cluster on all nodes.
-pub fn is_recorded(facts: &Facts) -> bool {
+pub(crate) fn is_recorded(facts: &Facts) -> bool {
     records(facts).iter().all(Option::is_some)
 }
 

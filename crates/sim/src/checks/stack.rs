@@ -1,7 +1,8 @@
 //! Tests of the votes, of the CIBs on the disks, and of fencing at a start.
 
 use super::world::{Bench, NODE_1, NODE_2, NODE_3};
-use crate::{FencingTruth, Sim};
+use crate::Sim;
+use crate::truth::FencingTruth;
 
 const MINUTE: u64 = 60_000;
 const NOTE: &str = "cib-bootstrap-options-note";

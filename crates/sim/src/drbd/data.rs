@@ -215,7 +215,8 @@ impl Sim {
     }
 
     /// Replaces the DRBD disks of a node that is off.
-    pub fn blank_disks(&mut self, node: usize) {
+    #[cfg(test)]
+    pub(crate) fn blank_disks(&mut self, node: usize) {
         self.world.blank_copies(node);
     }
 

@@ -78,7 +78,7 @@ pub fn failover_test_text(spec: &Spec, failover_test: &FailoverTest, now: Stamp,
 }
 
 /// The passed tests with their downtimes.
-pub fn passed_lines(failover_test: &FailoverTest) -> Vec<String> {
+pub(crate) fn passed_lines(failover_test: &FailoverTest) -> Vec<String> {
     failover_test.passed().iter().map(|test| format!("{}: {}", test.description, result(test))).collect()
 }
 

@@ -32,7 +32,7 @@ pub fn provision_summary(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
 }
 
 /// The plan as lines. Without `details`, commands and files are left out, but not what is written to disks.
-pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
+pub(crate) fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
     let mut lines = vec![headline(spec, plan, plan.is_new.then(|| failover_test_estimate(spec, facts)))];
     if !plan.checks.is_empty() {
         lines.push(Line::default());
@@ -121,7 +121,7 @@ pub(super) fn put(lines: &mut Vec<Line>, tone: Tone, text: &str) {
 }
 
 /// The checks as lines, each with its fix.
-pub fn check_lines(checks: &[Check]) -> Vec<Line> {
+pub(crate) fn check_lines(checks: &[Check]) -> Vec<Line> {
     let mut lines = Vec::new();
     for (index, check) in checks.iter().enumerate() {
         if checks[..index].iter().any(|earlier| share_a_line(earlier, check)) {

@@ -18,7 +18,7 @@ use crate::session::{QueryKind, Session};
 use crate::text::{CommandLayout, Line};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
-pub const WHAT_IF_VERSION: u32 = 1;
+pub(crate) const WHAT_IF_VERSION: u32 = 1;
 
 /// Up to this number, the answers are printed in full.
 const FEW: usize = 3;

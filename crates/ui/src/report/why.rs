@@ -16,7 +16,7 @@ use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
-pub const WHY_VERSION: u32 = 1;
+pub(crate) const WHY_VERSION: u32 = 1;
 
 fn reasons(all: &[Reason], node: &NodeName) -> Value {
     let each = all.iter().map(|reason| {

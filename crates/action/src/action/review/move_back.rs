@@ -18,7 +18,7 @@ impl Preview {
     }
 
     /// The refusal of a move whose resource would be interrupted a second time; `None`: it stays, or this is unknown.
-    pub fn move_back_refusal(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark> {
+    pub(crate) fn move_back_refusal(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark> {
         let Intent::Move { resource, to, keep: false } = &plan.intent else { return None };
         let interrupts = |change: &&Change| {
             let harmless = matches!(

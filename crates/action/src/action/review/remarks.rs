@@ -22,7 +22,7 @@ use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
 
 impl Preview {
     /// The remarks that follow from the preview.
-    pub fn remarks_on(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
+    pub(crate) fn remarks_on(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
         let mut remarks = Vec::new();
         if let Some(why) = &self.missing {
             return vec![missing_remark(plan, why)];

@@ -117,7 +117,7 @@ impl Preview {
     }
 
     /// The placements of all resources before the constraint of a move is removed.
-    pub fn first_placements(&self) -> Option<Placement> {
+    pub(crate) fn first_placements(&self) -> Option<Placement> {
         Some(self.simulation.as_ref()?.after.as_ref()?.placements())
     }
 

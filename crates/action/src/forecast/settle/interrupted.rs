@@ -7,7 +7,7 @@ use crate::situation::Situation;
 
 /// The services that these changes interrupt, each with its primitives. A service on a clone of DRBD stands for that
 /// clone too.
-pub fn interrupted(changes: &[Change], situation: Situation<'_>) -> Vec<(ResourceId, Vec<ResourceId>)> {
+pub(crate) fn interrupted(changes: &[Change], situation: Situation<'_>) -> Vec<(ResourceId, Vec<ResourceId>)> {
     let with_parts = |root: &Item| (root.id().clone(), root.primitives().map(|part| part.id.clone()).collect());
     interrupted_services(changes, &BTreeSet::new(), situation).into_iter().map(with_parts).collect()
 }

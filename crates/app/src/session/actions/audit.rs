@@ -143,7 +143,7 @@ impl DurationRecord {
     }
 
     /// Whether it counts as a measurement: stopped and failed actions do not.
-    pub fn is_measure(&self) -> bool {
+    pub(crate) fn is_measure(&self) -> bool {
         let done = [Outcome::Done.word(), Outcome::DoneWithWarnings.word()];
         self.outcome.as_ref().is_none_or(|outcome| done.contains(&outcome.as_str()))
     }

@@ -64,7 +64,7 @@ impl Session {
     }
 
     /// The preview of removing a constraint; `None`: not started, or still running.
-    pub fn clear_preview(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
+    pub(crate) fn clear_preview(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
         self.queries.removal.as_ref().filter(|removal| removal.id == *id)?.outcome.as_ref()
     }
 }

@@ -2,7 +2,7 @@
 
 mod absence;
 pub(crate) mod attention;
-pub mod claims;
+pub(crate) mod claims;
 mod configuration;
 pub mod copies;
 pub mod drbd;

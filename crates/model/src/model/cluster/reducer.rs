@@ -259,7 +259,7 @@ impl Cluster {
     }
 
     /// The latest DC changes with the new DC, oldest first. The first DC is no change.
-    pub fn dc_changes(&self) -> impl Iterator<Item = (Stamp, &NodeName)> {
+    pub(crate) fn dc_changes(&self) -> impl Iterator<Item = (Stamp, &NodeName)> {
         self.dc_changes.iter().map(|(at, name)| (*at, name))
     }
 
@@ -548,7 +548,7 @@ impl Cluster {
     }
 
     /// What must be started if a temporary stop keeps this service down: the service, or a member of its group.
-    pub fn left_stopped<'a>(
+    pub(crate) fn left_stopped<'a>(
         &self,
         service: &'a crate::model::tools::pacemaker::resource::Item,
     ) -> Option<&'a crate::model::values::ids::ResourceId> {

@@ -90,7 +90,7 @@ impl ConnectionError {
 }
 
 /// The fix for all missing permissions of the login user.
-pub const PERMIT: &str =
+pub(crate) const PERMIT: &str =
     "start hatui with --sudo on a terminal; a script needs the rules of `hatui sudoers --user USER`";
 
 states! {

@@ -71,12 +71,12 @@ impl FactKey {
     }
 
     /// Whether a difference means a cluster split at once. Other differences may be updates in transit.
-    pub fn is_membership(&self) -> bool {
+    pub(crate) fn is_membership(&self) -> bool {
         matches!(self, Self::Ring | Self::Members | Self::Quorate)
     }
 
     /// Whether it is a state, and not a counter that changes all the time.
-    pub fn is_state(&self) -> bool {
+    pub(crate) fn is_state(&self) -> bool {
         !matches!(self, Self::Cib)
     }
 }
@@ -150,7 +150,7 @@ pub struct Reported {
 /// The facts that one node reports.
 ///
 /// `names` maps host names, which DRBD uses, to cluster node names.
-pub fn facts_of(view: &View, names: &BTreeMap<Text, NodeName>) -> BTreeMap<FactKey, Fact> {
+pub(crate) fn facts_of(view: &View, names: &BTreeMap<Text, NodeName>) -> BTreeMap<FactKey, Fact> {
     let mut facts = BTreeMap::new();
     membership_facts(view, &mut facts);
     pacemaker_facts(view, &mut facts);

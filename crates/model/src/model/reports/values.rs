@@ -6,7 +6,7 @@ use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
 
 /// The field for a `ping` attribute below the value that `crm_mon` expects.
-pub const CONNECTIVITY: &str = "connectivity";
+pub(crate) const CONNECTIVITY: &str = "connectivity";
 
 /// What the word of a state means for the health of a cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -221,7 +221,7 @@ impl View {
     }
 
     /// Sets whether it sends only the CIB header from now on. Then its status is dropped, since it gets old.
-    pub fn set_headers_only(&mut self, headers_only: bool) {
+    pub(crate) fn set_headers_only(&mut self, headers_only: bool) {
         self.headers_only = headers_only;
         if headers_only {
             (self.pacemaker, self.held_status) = (None, None);

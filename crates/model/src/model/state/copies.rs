@@ -366,7 +366,7 @@ impl ReplicaSet {
     }
 
     /// The commands that connect the StandAlone ends of a connection.
-    pub fn connect_commands(&self, connection: &DrbdConnection) -> Vec<String> {
+    pub(crate) fn connect_commands(&self, connection: &DrbdConnection) -> Vec<String> {
         let ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         let standalone = ends.into_iter().filter(|(_, report)| **report == Some(ConnectionState::StandAlone));
         standalone.map(|(node, _)| self.drbdadm_on(node, &["connect"])).collect()
@@ -374,7 +374,7 @@ impl ReplicaSet {
 
     /// The fix of a likely split brain, one step per line: connect again where that is safe, then discard the changes of
     /// one node.
-    pub fn split_brain_steps(&self, connection: &DrbdConnection) -> Vec<String> {
+    pub(crate) fn split_brain_steps(&self, connection: &DrbdConnection) -> Vec<String> {
         let lost = self.may_discard(connection);
         let unchanged = self.volumes.iter().all(|volume| volume.out_of_sync_kib == Some(0));
         let mut steps = Vec::new();

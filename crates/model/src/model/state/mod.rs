@@ -23,8 +23,8 @@ use crate::model::values::ids::{CibVersion, NodeId, NodeName, RingId};
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
 
-pub mod copies;
-pub mod replicas;
+pub(crate) mod copies;
+pub(crate) mod replicas;
 
 pub(super) use replicas::host_names;
 pub(crate) use replicas::{CopyPair, DrbdConnection, VerifyResult, VolumeCopy};
@@ -187,7 +187,7 @@ impl ClusterState {
 
     /// The nodes on which a resource is active although it must run once; empty if it does. UNCLEAN nodes do not count:
     /// their resources are recovered only after fencing.
-    pub fn active_twice<'a>(&self, part: &'a Primitive) -> Vec<&'a NodeName> {
+    pub(crate) fn active_twice<'a>(&self, part: &'a Primitive) -> Vec<&'a NodeName> {
         if !part.is_on_too_many_nodes() || part.orphaned == Some(true) {
             return Vec::new();
         }
@@ -197,7 +197,7 @@ impl ClusterState {
     }
 
     /// Whether a monitored node has not sent any data yet.
-    pub fn awaits_first_data(&self) -> bool {
+    pub(crate) fn awaits_first_data(&self) -> bool {
         self.nodes.iter().any(|row| matches!(row.sight, NodeConnection::Connecting(_)))
     }
 

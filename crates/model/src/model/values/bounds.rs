@@ -1,16 +1,16 @@
 //! Limits for the data of one node, so that a faulty node cannot fill the memory.
 
 /// The most failing tools of a node.
-pub const TOOLS: usize = 64;
+pub(crate) const TOOLS: usize = 64;
 
 /// The most DRBD resources of a node.
-pub const RESOURCES: usize = 4096;
+pub(crate) const RESOURCES: usize = 4096;
 
 /// The most volumes of a DRBD resource on one node.
-pub const VOLUMES: usize = 4096;
+pub(crate) const VOLUMES: usize = 4096;
 
 /// The most peers of a DRBD resource; DRBD 9 itself supports 31.
-pub const PEERS: usize = 64;
+pub(crate) const PEERS: usize = 64;
 
 #[cfg(test)]
 mod tests {

@@ -43,7 +43,7 @@ pub struct EventLog {
 
 impl EventLog {
     /// How many events are kept.
-    pub const KEPT: usize = 2000;
+    pub(crate) const KEPT: usize = 2000;
 
     /// Adds an event.
     pub fn push(&mut self, event: LogEvent) {

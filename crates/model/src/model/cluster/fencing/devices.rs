@@ -39,7 +39,7 @@ impl Cluster {
     }
 
     /// Those that Pacemaker may use for a node, and that are refuted or not verified.
-    pub fn unverified_devices(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
+    pub(crate) fn unverified_devices(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
         let mut devices = self.device_states(node)?;
         devices.retain(|device| device.state != DeviceState::Verified && !device.target.is_disabled);
         Some(devices)

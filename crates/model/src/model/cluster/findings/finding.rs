@@ -151,7 +151,7 @@ impl Finding {
         }
     }
 
-    pub fn has_quote(&self, quote: &Quote) -> bool {
+    pub(crate) fn has_quote(&self, quote: &Quote) -> bool {
         self.quotes.iter().any(|own| own.shape == quote.shape)
     }
 

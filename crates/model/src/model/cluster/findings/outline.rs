@@ -133,7 +133,7 @@ impl FindingGroup {
     }
 
     /// The failed or hanging action, if the lead is only its probable cause.
-    pub fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Finding> {
+    pub(crate) fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Finding> {
         let lead = &cluster.findings()[self.lead];
         let mut members = self.members.iter().map(|position| &cluster.findings()[*position]);
         let effect = members.find(|one| one.rule.is_failure() || one.rule == Rule::OperationSlow);

@@ -22,7 +22,7 @@ impl Cluster {
         self.has_terminal
     }
 
-    pub fn needs_complete_data(&self) -> bool {
+    pub(crate) fn needs_complete_data(&self) -> bool {
         self.needs_complete_data
     }
 

@@ -49,7 +49,7 @@ impl<'c> CibElement<'c> {
 
     /// The class of the agent of a primitive: `ocf`, `stonith`.
     /// The attribute of a `ping` resource, with its value on a node that reaches all hosts.
-    pub fn full_ping_attribute(self) -> Option<(&'c str, usize)> {
+    pub(crate) fn full_ping_attribute(self) -> Option<(&'c str, usize)> {
         let hosts = self.parameter("host_list")?.split_whitespace().count();
         let multiplier = self.parameter("multiplier").and_then(|number| number.parse().ok()).unwrap_or(1_usize);
         Some((self.parameter("name").unwrap_or("pingd"), multiplier.saturating_mul(hosts)))

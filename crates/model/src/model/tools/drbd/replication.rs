@@ -225,7 +225,7 @@ impl Replication {
     }
 
     /// Whether this node is the source of the resync.
-    pub fn is_source(&self) -> bool {
+    pub(crate) fn is_source(&self) -> bool {
         matches!(self, Self::StartingSyncS | Self::WFBitMapS | Self::SyncSource | Self::PausedSyncS)
     }
 

@@ -13,7 +13,7 @@ use crate::model::values::version::Version;
 pub const HOST_ARGUMENT: &str = "pcmk_host_argument";
 
 /// The two names of an agent's plug.
-pub const PLUG_NAMES: [&str; 2] = ["plug", "port"];
+pub(crate) const PLUG_NAMES: [&str; 2] = ["plug", "port"];
 
 /// The value of a parameter that cibsecret keeps on the nodes.
 pub(crate) const ON_NODES: &str = "lrm://";
@@ -95,7 +95,7 @@ impl<'a> RegisteredDevice<'a> {
     }
 
     /// Only for the standard input of its agent.
-    pub fn with_secrets(device: CibElement<'a>) -> Self {
+    pub(crate) fn with_secrets(device: CibElement<'a>) -> Self {
         Self::with_values(device, CibSetting::for_agent)
     }
 
@@ -134,7 +134,7 @@ impl<'a> RegisteredDevice<'a> {
     }
 
     /// The parameters of a call without a node, such as `list`.
-    pub fn own_parameters(&self) -> BTreeMap<String, String> {
+    pub(crate) fn own_parameters(&self) -> BTreeMap<String, String> {
         let passed = self.parameters.iter().filter(|(name, _)| !is_kept_by_fencer(name, self.version()));
         passed.map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()
     }
@@ -168,11 +168,11 @@ impl<'a> RegisteredDevice<'a> {
     }
 
     /// Whether its agent selects the machine by a plug. With `port_as_ip`, the plug is the address of a board.
-    pub fn uses_plug(&self) -> bool {
+    pub(crate) fn uses_plug(&self) -> bool {
         FenceTraits::of(self.agent).plug != FencePlug::Ignored || is_true(self.parameter("port_as_ip"))
     }
 
-    pub fn fixed_plug(&self) -> Option<FixedPlug> {
+    pub(crate) fn fixed_plug(&self) -> Option<FixedPlug> {
         PLUG_NAMES.into_iter().find_map(|name| Some(FixedPlug { name, value: self.parameter(name)?.to_owned() }))
     }
 

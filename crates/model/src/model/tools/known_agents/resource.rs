@@ -185,7 +185,7 @@ pub enum AgentJob {
 
 /// Where an agent has the data of a service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AgentData {
+pub(crate) enum AgentData {
     /// In files. It opens no block device.
     Files,
     /// The same, but only if its parameters name a path.
@@ -198,7 +198,7 @@ pub enum AgentData {
 
 /// What the instances of a promotable agent keep. `copies/profiles.rs` has a profile for each database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DatabaseKind {
+pub(crate) enum DatabaseKind {
     Stateless,
     Pgsql,
     Paf,
@@ -298,7 +298,7 @@ pub fn program_of(agent: &str) -> &str {
 }
 
 /// Whether a primitive creates network cards. Without a row, its name decides.
-pub fn creates_cards(primitive: CibElement<'_>) -> bool {
+pub(crate) fn creates_cards(primitive: CibElement<'_>) -> bool {
     match primitive.job() {
         Some(job) => job == AgentJob::Card,
         None => ["iface-", "wg-quick", "vpn"].iter().any(|part| primitive.agent().contains(part)),
@@ -306,7 +306,7 @@ pub fn creates_cards(primitive: CibElement<'_>) -> bool {
 }
 
 /// Whether a primitive creates block devices other than those of DRBD. Without a row, its name decides.
-pub fn creates_devices(primitive: CibElement<'_>) -> bool {
+pub(crate) fn creates_devices(primitive: CibElement<'_>) -> bool {
     if let Some(job) = primitive.job() {
         return matches!(job, AgentJob::VolumeGroup | AgentJob::Disk);
     }

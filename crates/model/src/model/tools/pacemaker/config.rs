@@ -200,10 +200,10 @@ pub struct StartOrder {
 }
 
 /// A cluster option in the CIB: name and value.
-pub type ClusterOption = (Text, Text);
+pub(crate) type ClusterOption = (Text, Text);
 
 /// A permanent node attribute in the CIB: node, name, value.
-pub type NodeAttribute = (NodeName, Text, Text);
+pub(crate) type NodeAttribute = (NodeName, Text, Text);
 
 #[cfg(test)]
 mod tests {

@@ -181,7 +181,7 @@ pub struct RecurringMonitor {
 }
 
 /// Pacemaker's default operation timeout.
-pub const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);
+pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The longest accepted operation timeout: the sum of many must not overflow.
 const LONGEST_TIMEOUT: Duration = Duration::from_hours(24);
