@@ -19,9 +19,9 @@ use criterion::{Criterion, criterion_group, criterion_main};
 use hatui_app::app::App;
 use hatui_app::app::event::Event;
 use hatui_app::session::ClusterEvent;
-use hatui_ui::ui::{self, Appearance};
-use hatui_base::wire::Stamp;
 use hatui_app::text::Key;
+use hatui_base::wire::Stamp;
+use hatui_ui::ui::{self, Appearance};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 

@@ -2,10 +2,10 @@
 
 use hatui_app::app::App;
 use hatui_app::app::event::Event;
-use hatui_model::model::{Contact, Feed};
-use hatui_base::wire::{NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
+use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::{Contact, Feed};
 
 const NONCE: &str = "0123456789abcdef";
 const NODES: [&str; 4] = ["db-north-1", "db-north-2", "db-south-1", "db-south-2"];

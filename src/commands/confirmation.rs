@@ -4,8 +4,8 @@ use crate::action::plan::ActionPlan;
 use crate::action::{Confirmation, Danger, Statement};
 use crate::cli::ConfirmArgs;
 use crate::error::UserError;
-use crate::model::units::joined;
 use crate::model::quoted;
+use crate::model::units::joined;
 
 pub(super) const NOT_CONFIRMED: &str = "not started: not confirmed";
 

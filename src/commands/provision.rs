@@ -29,7 +29,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::spec::Spec;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Request, Task};
-use crate::report::provision::{provision_json, provision_error_json, step_lines};
+use crate::report::provision::{provision_error_json, provision_json, step_lines};
 use crate::report::{JsonError, overview_lines};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};

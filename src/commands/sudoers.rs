@@ -18,7 +18,6 @@ pub enum Allow {
     Act,
 }
 
-
 pub(super) fn print_rules(user: &str, allow: Allow, dialect: SudoDialect) -> Result<ExitCode, UserError> {
     print_for(user, &text_for(user, allow, dialect))
 }

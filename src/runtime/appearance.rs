@@ -32,7 +32,12 @@ impl Environment {
 }
 
 /// The appearance for the requested theme and the environment.
-pub(crate) fn appearance_for(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_offset: i32) -> Appearance {
+pub(crate) fn appearance_for(
+    theme: ThemeChoice,
+    ascii: bool,
+    environment: &Environment,
+    utc_offset: i32,
+) -> Appearance {
     let theme = match theme {
         ThemeChoice::Dark => Theme::Dark,
         ThemeChoice::Light => Theme::Light,

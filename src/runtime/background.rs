@@ -17,8 +17,8 @@ use crate::app::event::Event;
 use crate::app::{App, HistoryState};
 use crate::history::{History, Period};
 use crate::report::history::report;
-use crate::session::effect::{Effect, ReportRequest, ReportFormat};
 use crate::session::ClusterEvent;
+use crate::session::effect::{Effect, ReportFormat, ReportRequest};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 

@@ -5,10 +5,10 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui_model::model::Version;
-use hatui_model::observe::read_cib;
-use hatui_model::observe::stored::switch_command;
 use hatui_model::model::tools::fencing::call::{DeclaredPlug, RegisteredDevice};
 use hatui_model::model::tools::fencing::evidence::SwitchOrder;
+use hatui_model::observe::read_cib;
+use hatui_model::observe::stored::switch_command;
 use hatui_test_harness::lab::{Lab, MIXED_PAIR, NODES};
 use hatui_test_harness::random_cib::Rng;
 

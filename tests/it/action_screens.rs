@@ -12,9 +12,9 @@ use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
+use hatui_app::text::Key;
 use hatui_model::model::NodeState;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_app::text::Key;
 
 const MINUTE: Duration = Duration::from_mins(1);
 const SIZES: [(u16, u16); 2] = [(80, 24), (120, 30)];

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use crate::support::reports::why_text;
-use hatui_app::app::App;
-use hatui_model::model::ResourceId;
-use hatui_ui::report::{TextOptions, text};
 use hatui::runtime::state::StateDir;
-use hatui_sim::{Fault, FaultTarget, Scenario};
-use hatui_base::wire::Argv;
+use hatui_app::app::App;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_model::model::ResourceId;
+use hatui_sim::{Fault, FaultTarget, Scenario};
+use hatui_ui::report::{TextOptions, text};
 
 use crate::failover::checked;
 use crate::node_programs::output_after;

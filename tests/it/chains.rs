@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui_app::app::App;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui_base::wire::Stamp;
+use hatui_app::app::App;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
+use hatui_base::wire::Stamp;
+use hatui_sim::{Scenario, Sim};
 use regex::Regex;
 use serde::Deserialize;
 

@@ -6,8 +6,8 @@ use crate::support::reports::plan_text;
 use hatui_action::action::Outcome;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
-use hatui_base::wire::Argv;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 

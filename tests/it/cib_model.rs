@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use hatui_model::observe::{read_cib, read_cib_piece, read_fence_setup};
 use hatui_base::secrets::without_secrets;
 use hatui_model::model::tools::cib::{CibChange, CibDocument, CibXml, SetKind, SettingOrigin, changes};
+use hatui_model::observe::{read_cib, read_cib_piece, read_fence_setup};
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let paths = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());

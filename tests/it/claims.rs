@@ -3,16 +3,16 @@
 use std::path::Path;
 use std::time::Duration;
 
+use hatui_action::forecast::whatif::{self, Question};
+use hatui_action::sequence::departure::gate_obstacles;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
-use hatui_action::forecast::whatif::{self, Question};
-use hatui_model::model::{NodeName, ResourceId};
-use hatui_ui::report;
-use hatui_action::sequence::departure::gate_obstacles;
-use hatui_ui::ui::Appearance;
 use hatui_app::session::QueryKind;
+use hatui_model::model::{NodeName, ResourceId};
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
+use hatui_ui::report;
+use hatui_ui::ui::Appearance;
 use regex::Regex;
 use serde_json::Value;
 

@@ -7,9 +7,9 @@ use hatui_app::app::actions::Stage;
 use hatui_app::app::command::KEYS;
 use hatui_app::app::event::{Event, Hit};
 use hatui_app::app::screen::Overlay;
+use hatui_app::text::Key;
 use hatui_ui::ui::Appearance;
 use hatui_ui::ui::hits::HitMap;
-use hatui_app::text::Key;
 
 use crate::config_pages::{expect, type_keys};
 use crate::failover::checked;

@@ -7,9 +7,9 @@ use clap::CommandFactory as _;
 use hatui::cli::command::{Cli, CliCommand};
 use hatui::commands::help::{CommandGroup, TASKS, VERBS, examples, summary};
 use hatui::commands::parse_command_line;
-use hatui_provision::completion::Answers;
 use hatui_action::syntax::help::VerbKind;
 use hatui_action::syntax::{parse, parse_edit_file};
+use hatui_provision::completion::Answers;
 
 use crate::support::world::World;
 

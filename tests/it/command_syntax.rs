@@ -5,9 +5,9 @@ use std::sync::OnceLock;
 use crate::support::world::World;
 use hatui_action::action::catalog::plan;
 use hatui_action::action::intent::Intent;
-use hatui_model::model::{DrbdName, NodeName, ResourceId, Text};
-use hatui_action::situation::{ActionTarget, DrbdTask, FenceAction, Switch, ResyncAtStop, StackTask};
+use hatui_action::situation::{ActionTarget, DrbdTask, FenceAction, ResyncAtStop, StackTask, Switch};
 use hatui_action::syntax::{SyntaxError, completions, parse};
+use hatui_model::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
 
 fn id(id: &str) -> ResourceId {

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use hatui_app::app::actions::Stage;
-use hatui_app::session::effect::Effect;
 use hatui_app::app::event::Event;
-use hatui_model::observe::read_cib;
 use hatui_app::session::ClusterEvent;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::Exit;
+use hatui_app::session::effect::Effect;
 use hatui_app::text::Key;
+use hatui_base::wire::Exit;
 use hatui_model::model::tools::listing::differences;
+use hatui_model::observe::read_cib;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use crate::failover::checked;
 use crate::support::golden::assert_golden;

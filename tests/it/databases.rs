@@ -8,12 +8,12 @@ use hatui_action::action::intent::Intent;
 use hatui_action::action::plan::ActionPlan;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
+use hatui_app::session::{CheckScope, ClusterEvent};
+use hatui_app::text::Key;
+use hatui_base::wire::Argv;
 use hatui_model::model::Verdict;
 use hatui_sim::Scenario;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::Argv;
-use hatui_app::session::{CheckScope, ClusterEvent};
-use hatui_app::text::Key;
 use serde_json::Value;
 
 use crate::failover::status;

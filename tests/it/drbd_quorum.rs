@@ -6,10 +6,10 @@ use crate::support::reports::plan_text;
 use hatui_action::action::catalog::plan;
 use hatui_action::forecast::preview::Preview;
 use hatui_action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
-use hatui_model::model::NodeName;
 use hatui_action::situation::remark::{Remark, RemarkLevel};
 use hatui_action::syntax::parse;
 use hatui_app::session::QueryKind;
+use hatui_model::model::NodeName;
 
 use crate::previews::short_simulations::preview_output;
 use crate::support::key_session::Session;

@@ -2,17 +2,17 @@
 
 use std::time::Duration;
 
-use hatui_app::app::App;
-use hatui_model::model::Text;
 use hatui::runtime::state::StateDir;
 use hatui_action::sequence::drill::DrillFault;
 use hatui_action::sequence::drill::client::ClientChoice;
-use hatui_sim::{Fault, FaultTarget, Scenario};
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::Argv;
-use hatui_app::session::{WantedClient, ClusterEvent};
+use hatui_app::app::App;
+use hatui_app::session::{ClusterEvent, WantedClient};
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_model::model::Text;
+use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_test_harness::TempFolder;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use crate::config_pages::type_keys;
 use crate::support::golden::assert_golden;

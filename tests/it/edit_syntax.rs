@@ -3,10 +3,10 @@
 mod laws;
 mod pasted;
 
-use hatui_model::observe::read_cib;
 use hatui_action::situation::remark::Remark;
 use hatui_action::syntax::parse_edit_file;
 use hatui_model::model::tools::cib::{CibChange, CibDocument, CibElement, CibXml, changes};
+use hatui_model::observe::read_cib;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::seeds;
 

@@ -39,7 +39,8 @@ fn report_text(report: &Report) -> String {
     }
     let _ = writeln!(text, "    ran: {}", if ran.is_empty() { "nothing".to_owned() } else { ran.join(", ") });
     if !report.left.is_empty() {
-        let left: Vec<String> = report.left.iter().map(hatui_action::action::journal::TemporaryChange::description).collect();
+        let left: Vec<String> =
+            report.left.iter().map(hatui_action::action::journal::TemporaryChange::description).collect();
         let _ = writeln!(text, "    left: {}", left.join(", "));
     }
     text
@@ -110,7 +111,13 @@ fn every_plan_succeeds_without_a_fault() {
             continue;
         }
         let report = drive(action, Fault::None, 0);
-        assert_eq!(report.verdict.outcome, hatui_action::action::Outcome::Done, "{}: {:?}", action.name, report.verdict);
+        assert_eq!(
+            report.verdict.outcome,
+            hatui_action::action::Outcome::Done,
+            "{}: {:?}",
+            action.name,
+            report.verdict
+        );
         assert_eq!(report.ran.len(), action.steps.len(), "{}", action.name);
         assert!(report.left.is_empty(), "{}", action.name);
     }

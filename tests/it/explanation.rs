@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use hatui_model::model::NodeName;
-use hatui_ui::report::{TextOptions, incident_lines, short_status_lines};
 use hatui_app::session::CheckScope;
-use hatui_sim::{Fault, FaultTarget, Scenario, Sim};
 use hatui_app::text::Line;
 use hatui_base::wire::{Argv, Stamp};
+use hatui_model::model::NodeName;
 use hatui_model::model::cluster::findings::explanation::ExplanationScope;
 use hatui_model::model::cluster::headline::headline;
+use hatui_sim::{Fault, FaultTarget, Scenario, Sim};
+use hatui_ui::report::{TextOptions, incident_lines, short_status_lines};
 
 use crate::causes::why;
 use crate::support::key_session::Session;

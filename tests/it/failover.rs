@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui_app::app::App;
 use hatui_action::forecast::whatif::Outlook;
-use hatui_model::model::Verdict;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::Argv;
+use hatui_app::app::App;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_model::model::Verdict;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 use serde_json::Value;
 
 /// A session that checks the failover, with its first answers.

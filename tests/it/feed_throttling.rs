@@ -2,9 +2,9 @@
 
 use hatui_app::app::App;
 use hatui_app::session::effect::Effect;
-use hatui_model::model::{Cluster, Feed};
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_base::wire::{Exit, NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_model::model::{Cluster, Feed};
 
 const NONCE: &str = "0123456789abcdef";
 /// 500 instances on four nodes.

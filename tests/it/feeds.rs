@@ -5,13 +5,16 @@ use std::time::Duration;
 
 use crate::support::paint;
 use hatui_app::app::App;
-use hatui_model::model::{Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState, PeerVolume, Text, Verdict, NodeConnection};
-use hatui_model::model::cluster::findings::Severity;
-use hatui_model::observe::{FeedDecoder, RawOutput, read_preview, Decoded};
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
+use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::cluster::findings::Severity;
 use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{
+    Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
+    NodeState, PeerVolume, Text, Verdict,
+};
+use hatui_model::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 mod first_reading;
 mod mesh;

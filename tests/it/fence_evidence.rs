@@ -4,9 +4,9 @@ pub(crate) mod workstation;
 
 use std::time::Duration;
 
+use hatui_base::wire::Argv;
 use hatui_model::model::cluster::findings::Severity;
 use hatui_sim::{Fault, FaultTarget, FencePlatform, PluggedMachine, PowerAction, Scenario, Sim};
-use hatui_base::wire::Argv;
 use workstation::Standing::{NotVerified, Refuted, Verified};
 use workstation::{DrillEnd, Workstation};
 

@@ -8,10 +8,10 @@ use crate::support::paint;
 use hatui_action::action::OutagePhase;
 use hatui_app::app::App;
 use hatui_app::app::pages::page;
+use hatui_app::text::{Key, Line};
 use hatui_model::model::NodeName;
 use hatui_model::observe::read_fence_setup;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_app::text::{Key, Line};
 
 fn page_text(app: &App) -> String {
     let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();

@@ -1,15 +1,15 @@
 //! The first line is the worst line: of each preview and each answer, in each situation, as text and as JSON.
 
 use crate::support::reports::{plan_text, what_if_text};
+use hatui_action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
+use hatui_action::situation::remark::RemarkLevel;
+use hatui_action::syntax::parse;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
-use hatui_action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui_ui::report::{plan_json, what_if_json};
-use hatui_action::situation::remark::RemarkLevel;
-use hatui_action::syntax::parse;
 use hatui_app::session::QueryKind;
+use hatui_ui::report::{plan_json, what_if_json};
 use serde_json::Value;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};

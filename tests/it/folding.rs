@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui_app::app::{App, Pane, Subject};
-use hatui_model::model::{Group, Item, NodeName, PacemakerStatus, Primitive, ResourceId, Role};
 use hatui_app::text::Key;
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::{Group, Item, NodeName, PacemakerStatus, Primitive, ResourceId, Role};
 
 use crate::support::scenes::press;
 use crate::support::situations::named;

@@ -14,16 +14,16 @@ mod volumes;
 use std::time::Duration;
 
 use crate::support::reports::{plan_text, what_if_text};
-use hatui_app::app::actions::Stage;
-use hatui_action::forecast::whatif::Question;
-use hatui_ui::report::plan_json;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui_base::wire::Stamp;
+use hatui_action::forecast::whatif::Question;
+use hatui_app::app::actions::Stage;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::Key;
+use hatui_base::wire::Stamp;
+use hatui_sim::{Scenario, Sim};
+use hatui_ui::report::plan_json;
 use serde_json::Value;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
@@ -41,10 +41,8 @@ impl Pair {
     }
 
     async fn changed(drbd_fencing: &str, replacements: &[[&str; 2]]) -> Self {
-        let text = format!(
-            "{}fencing = '{drbd_fencing}'\n",
-            include_str!("../../crates/sim/src/scenarios/two-nodes.toml")
-        );
+        let text =
+            format!("{}fencing = '{drbd_fencing}'\n", include_str!("../../crates/sim/src/scenarios/two-nodes.toml"));
         Self::of_scenario(text, replacements).await
     }
 

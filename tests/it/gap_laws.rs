@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use hatui_app::app::screen::Overlay;
-use hatui_sim::{Scenario, Sim};
-use hatui_ui::ui::Appearance;
-use hatui_base::wire::{Argv, RunId, Stamp};
 use hatui_app::text::Key;
+use hatui_base::wire::{Argv, RunId, Stamp};
+use hatui_sim::{Scenario, Sim};
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
+use hatui_ui::ui::Appearance;
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};

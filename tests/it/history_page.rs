@@ -4,12 +4,12 @@ use std::fmt::Write;
 use std::time::Duration;
 
 use hatui_app::app::App;
-use hatui_app::session::effect::Effect;
 use hatui_app::app::event::{Event, Mouse};
-use hatui_sim::{Scenario, Sim};
-use hatui_ui::ui::{self, Appearance, Symbols, Theme};
+use hatui_app::session::effect::Effect;
 use hatui_app::text::Key;
+use hatui_sim::{Scenario, Sim};
 use hatui_test_harness::TempFolder;
+use hatui_ui::ui::{self, Appearance, Symbols, Theme};
 
 use crate::support::golden::assert_golden;
 use crate::support::key_session::{START, Session};

@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
-use hatui_action::action::intent::Intent;
-use hatui_action::action::journal::{JournalEntry, TemporaryChange};
-use hatui_app::session::effect::{Effect, NodeJob};
-use hatui_app::app::event::Event;
-use hatui_app::app::screen::{Overlay, KeyTarget};
-use hatui_app::app::App;
-use hatui_model::model::{Contact, NodeName, ResourceId, Role, Text};
-use hatui_model::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
-use hatui_app::session::ClusterEvent;
 use hatui::transport::Transport;
-use hatui_base::wire::{Argv, Exit, NodeKey, RunId};
+use hatui_action::action::intent::Intent;
+use hatui_action::action::journal::{JournalEntry, TemporaryChange};
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::app::screen::{KeyTarget, Overlay};
+use hatui_app::session::ClusterEvent;
+use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::text::Key;
+use hatui_base::wire::{Argv, Exit, NodeKey, RunId};
+use hatui_model::model::{Contact, NodeName, ResourceId, Role, Text};
+use hatui_model::observe::FeedOptions;
 use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::{Session, is_page_stable, stage};

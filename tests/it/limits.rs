@@ -3,17 +3,17 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui_app::app::App;
-use hatui_model::model::Verdict;
-use hatui_ui::report::check::CheckOptions;
-use hatui_ui::report::{metrics, check};
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui_sim::{FencePlatform, Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui_ui::ui::Appearance;
-use hatui_base::wire::Argv;
+use hatui_app::app::App;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_model::model::Verdict;
+use hatui_sim::{FencePlatform, Scenario, Sim};
+use hatui_ui::report::check::CheckOptions;
+use hatui_ui::report::{check, metrics};
+use hatui_ui::ui::Appearance;
 use serde_json::Value;
 
 use crate::failover::{checked, status};

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui_model::model::Verdict;
-use hatui_ui::report::metrics;
-use hatui_sim::Scenario;
-use hatui_base::wire::Argv;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_model::model::Verdict;
+use hatui_sim::Scenario;
+use hatui_ui::report::metrics;
 
 use crate::causes::{status, why};
 use crate::support::key_session::{Session, is_page_stable};

@@ -6,8 +6,8 @@ use std::time::Duration;
 use hatui_app::app::actions::Stage;
 use hatui_app::app::command::{Command, HelpGroup, KEYS, KeyPage};
 use hatui_app::app::{App, Pane};
-use hatui_ui::ui::{self, Appearance};
 use hatui_app::text::Key;
+use hatui_ui::ui::{self, Appearance};
 
 use crate::config_pages::{expect, type_keys};
 use crate::failover::checked;

@@ -3,19 +3,22 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui_app::session::effect::Effect;
-use hatui_app::app::event::Event;
-use hatui_app::app::{App, completions};
-use hatui_model::model::{Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeKind, NodeName, PacemakerStatus, ResourceId, NodeConnection};
-use hatui_model::observe::FeedOptions;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::{Clock, NodePool};
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
-use hatui_base::wire::{NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::app::event::Event;
+use hatui_app::app::{App, completions};
+use hatui_app::session::effect::Effect;
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{
+    Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, PacemakerStatus,
+    ResourceId,
+};
+use hatui_model::observe::FeedOptions;
+use hatui_sim::{Scenario, Sim};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 

@@ -3,9 +3,9 @@
 use std::io::Write as _;
 use std::process::Stdio;
 
-use hatui_model::observe::{files_argv, logs_argv, node_program, read_cib, read_files};
-use hatui_model::observe::stored::power::power_command;
 use hatui_base::wire::Argv;
+use hatui_model::observe::stored::power::power_command;
+use hatui_model::observe::{files_argv, logs_argv, node_program, read_cib, read_files};
 use hatui_parsers::cib::SECRET_WORDS;
 use hatui_parsers::history::{meaning, secret_pattern};
 use hatui_test_harness::Sandbox;
@@ -303,8 +303,7 @@ stub virt-install :
 stub sleep :
 set -- sh -c '"$@" 2>&1; echo "exit $?"' sh "$@""#
     );
-    let program =
-        node_program("install-image", include_str!("../../crates/provision/src/plan/machines/install.sh"));
+    let program = node_program("install-image", include_str!("../../crates/provision/src/plan/machines/install.sh"));
     output_after(&setup, &program.args(["/dev/null", "default", "image.qcow2", "1048576", "default", "qemu", system]))
 }
 

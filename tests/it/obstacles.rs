@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
-use hatui_base::wire::Argv;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
 
 use crate::causes::{status, why};
 use crate::support::key_session::Session;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use hatui_app::session::CheckScope;
-use hatui_sim::{Scenario, Sim};
 use hatui_base::wire::{Argv, Stamp};
+use hatui_sim::{Scenario, Sim};
 
 use crate::drill::{text, until_shown};
 use crate::support::key_session::Session;

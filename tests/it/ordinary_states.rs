@@ -6,12 +6,12 @@ use crate::support::world::World;
 use hatui_app::app::App;
 use hatui_app::app::event::Event;
 use hatui_app::app::screen::Overlay;
-use hatui_model::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict};
-use hatui_base::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::cluster::headline::headline;
 use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict};
 
 /// The healthy pair with DRBD, after `change` has replaced or dropped each observation. No node reports a cluster node name.
 fn pair(change: impl Fn(Observed) -> Option<Observed>) -> (Cluster, Stamp) {

@@ -10,13 +10,13 @@ use crate::support::situations::{Situation, all, named};
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
 use hatui_app::app::{App, Pane, Subject};
-use hatui_model::model::*;
-use hatui_base::wire::{Exit, NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_app::session::effect::CommandLine;
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::{Page, Tone};
+use hatui_base::wire::{Exit, NodeKey, Stamp};
 use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::tools::pacemaker::tree::ResourcePath;
+use hatui_model::model::*;
 use unicode_width::UnicodeWidthStr;
 
 fn show(app: &App, overlay: &Overlay, width: usize) -> Page {

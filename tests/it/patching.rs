@@ -4,15 +4,15 @@ mod evidence;
 
 use std::time::Duration;
 
+use hatui::runtime::state::StateDir;
 use hatui_app::app::App;
 use hatui_app::app::event::Event;
 use hatui_app::app::screen::Overlay;
-use hatui::runtime::state::StateDir;
 use hatui_app::session::ClusterEvent;
+use hatui_app::text::Key;
+use hatui_base::wire::Argv;
 use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_ui::ui::Appearance;
-use hatui_base::wire::Argv;
-use hatui_app::text::Key;
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};

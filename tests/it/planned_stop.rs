@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use hatui_model::model::Verdict;
 use hatui::runtime::state::StateDir;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::Argv;
 use hatui_app::text::{Key, clock};
+use hatui_base::wire::Argv;
+use hatui_model::model::Verdict;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};

@@ -7,22 +7,22 @@ use std::time::Duration;
 
 use crate::support::golden::assert_golden;
 use crate::support::world::{NodeData, World};
-use hatui_action::action::catalog::plan;
-use hatui_action::action::plan::{ActionPlan, Undo, ActionStep, Guard, PreviewRequest, StepNode};
 use hatui_action::action::Danger;
+use hatui_action::action::catalog::plan;
 use hatui_action::action::journal::TemporaryChange;
-use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
-use hatui_app::session::effect::Effect;
-use hatui_app::app::event::Event;
+use hatui_action::action::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo};
 use hatui_action::forecast::preview::PreviewStep;
-use hatui_model::model::{Cluster, Contact, Dc, Feed, RingId};
 use hatui_action::situation::remark::{Refusal, RemarkLevel};
 use hatui_action::syntax::parse;
-use hatui_base::wire::{Exit, NodeKey};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_app::session::effect::Effect;
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
+use hatui_base::wire::{Exit, NodeKey};
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::{Cluster, Contact, Dc, Feed, RingId};
 
 fn level(level: RemarkLevel) -> &'static str {
     match level {

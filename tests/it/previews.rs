@@ -18,10 +18,10 @@ use hatui_action::action::Danger;
 use hatui_action::action::catalog::plan;
 use hatui_action::action::plan::ActionPlan;
 use hatui_action::forecast::preview::{Preview, phrase};
-use hatui_model::model::{Item, Role};
-use hatui_action::situation::remark::RemarkLevel;
 use hatui_action::situation::Situation;
+use hatui_action::situation::remark::RemarkLevel;
 use hatui_action::syntax::parse;
+use hatui_model::model::{Item, Role};
 
 /// The plan after its preview, as text.
 fn preview_text(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> String {

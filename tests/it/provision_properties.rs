@@ -18,11 +18,11 @@ use std::time::Duration;
 
 use crate::support::provision_fixtures::{self, cases_of};
 use deployment::{Deployment, End, HOSTS, Interruption, Task};
+use hatui_base::wire::Stamp;
 use hatui_provision::spec::Spec;
 use hatui_provision::{Job, Machine, describe_cluster, plan};
-use hatui_ui::report::provision::provision_text;
 use hatui_sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
-use hatui_base::wire::Stamp;
+use hatui_ui::report::provision::provision_text;
 use proptest::array::uniform2;
 use proptest::collection::vec;
 use proptest::prelude::*;

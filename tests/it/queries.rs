@@ -3,15 +3,15 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui_app::app::App;
-use hatui_app::session::effect::{Effect, NodeJob};
-use hatui_app::app::event::Event;
 use hatui::runtime::state::StateDir;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::{Argv, Exit};
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::session::{CheckScope, ClusterEvent};
 use hatui_app::text::Key;
+use hatui_base::wire::{Argv, Exit};
 use hatui_test_harness::{TempFolder, secrets};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};

@@ -7,15 +7,15 @@ use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
 use hatui_action::action::journal::{JournalEntry, TemporaryChange};
 use hatui_app::app::command::{Command, HelpGroup, KeyPage};
-use hatui_app::session::effect::Effect;
 use hatui_app::app::event::{Event, Hit, Mouse};
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
 use hatui_app::app::{App, completions};
-use hatui_model::model::Text;
 use hatui_app::session::ClusterEvent;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
+use hatui_app::session::effect::Effect;
 use hatui_app::text::Key;
+use hatui_model::model::Text;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const HEALTHY: &str = "two nodes with DRBD 9, healthy";

@@ -6,9 +6,9 @@ use crate::support::golden::assert_golden;
 use crate::support::hostile;
 use crate::support::situations::{Situation, all, named};
 use hatui_model::model::cluster::headline::headline;
+use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::*;
 use hatui_ui::report::{TextOptions, VERSION, exit_code, json, line, text};
-use hatui_model::model::reports::observation::Observed;
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use hatui::runtime::state::StateDir;
 use hatui_app::session::ClusterEvent;
-use hatui_sim::{Fault, FaultTarget, NodeTruth, Scenario};
-use hatui_base::wire::Argv;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_sim::{Fault, FaultTarget, NodeTruth, Scenario};
 use hatui_test_harness::case_count;
 use hatui_test_harness::random_cib::Rng;
 

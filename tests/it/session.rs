@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
-use hatui_app::app::App;
-use hatui_app::session::effect::{Effect, NodeJob};
-use hatui_app::app::event::Event;
-use hatui_model::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
-use hatui_model::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::once;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool, fault_offers};
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
-use hatui_ui::ui::{Appearance, Symbols, Theme, draw};
-use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
+use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_model::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
+use hatui_model::observe::FeedOptions;
+use hatui_sim::{Scenario, Sim};
+use hatui_ui::ui::{Appearance, Symbols, Theme, draw};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use tokio::sync::mpsc::Receiver;

@@ -6,8 +6,8 @@ use std::time::Duration;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
-use hatui_ui::ui::Appearance;
 use hatui_app::text::Key;
+use hatui_ui::ui::Appearance;
 
 use crate::config_pages::type_keys;
 use crate::failover::checked;

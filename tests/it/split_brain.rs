@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use hatui_model::model::{Choice, Cluster, Contact, DrbdName, DrbdStatus, Feed, Loss, NodeName, Text, proposal};
-use hatui_model::model::tools::drbd::generations::Generations;
-use hatui_model::observe::read_copies;
 use hatui_base::wire::{NodeKey, Stamp};
-use hatui_model::model::reports::observation::{Observation, Observed, Identity};
+use hatui_model::model::reports::observation::{Identity, Observation, Observed};
+use hatui_model::model::tools::drbd::generations::Generations;
+use hatui_model::model::{Choice, Cluster, Contact, DrbdName, DrbdStatus, Feed, Loss, NodeName, Text, proposal};
+use hatui_model::observe::read_copies;
 use hatui_test_harness::{TempFolder, write_executable};
 use proptest::prelude::*;
 

@@ -7,14 +7,14 @@ use crate::support::golden::assert_golden;
 use crate::support::key_session::{Session, stage};
 use crate::support::paint::{golden, painted, screen_text};
 use crate::support::world::World;
+use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
 use hatui_app::app::event::{Event, FaultOffer};
 use hatui_app::app::screen::Overlay;
-use hatui_app::app::App;
-use hatui_model::model::{Member, NodeName};
-use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
+use hatui_model::model::{Member, NodeName};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 const ASCII: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };

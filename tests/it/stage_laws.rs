@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use hatui_action::sequence::drill::client::ClientChoice;
-use hatui_ui::ui::Appearance;
 use hatui_app::session::WantedClient;
 use hatui_app::text::Key;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
+use hatui_ui::ui::Appearance;
 
 use crate::config_pages::type_keys;
 use crate::failover::checked;

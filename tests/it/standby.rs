@@ -4,15 +4,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui_base::wire::{Argv, NodeKey, Stamp};
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
+use hatui_base::wire::{Argv, NodeKey, Stamp};
+use hatui_sim::{Scenario, Sim};
 use serde::Deserialize;
 use serde_json::Value;
 

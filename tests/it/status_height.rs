@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use hatui_app::app::App;
-use hatui_model::model::Cluster;
-use hatui_ui::report::{TextOptions, fitted_status_lines, short_status_lines};
 use hatui_app::session::CheckScope;
-use hatui_sim::Scenario;
 use hatui_app::text::{Line, TerminalSize, columns};
 use hatui_base::wire::Stamp;
+use hatui_model::model::Cluster;
+use hatui_sim::Scenario;
+use hatui_ui::report::{TextOptions, fitted_status_lines, short_status_lines};
 
 use crate::support::key_session::Session;
 use crate::support::world::World;

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui_provision::Input;
 use hatui_base::steps::{Checks, Gate, JobResult, JournalRecord, Run, RunOrder, RunStep, RunTag};
 use hatui_base::wire::{Argv, Exit, NodeKey, Stamp};
+use hatui_provision::Input;
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
 

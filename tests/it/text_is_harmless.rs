@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use hatui::runtime::fault_offers;
 use hatui_action::action::Outcome;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
 use hatui_app::app::screen::Overlay;
-use hatui::runtime::fault_offers;
 use hatui_app::session::ClusterEvent;
 use hatui_app::text::{Key, MOMENT};
 use hatui_test_harness::seeds;

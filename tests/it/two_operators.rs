@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use crate::support::reports::plan_text;
+use hatui::runtime::state::StateDir;
 use hatui_action::action::Outcome;
+use hatui_action::syntax::parse;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
-use hatui::runtime::state::StateDir;
-use hatui_action::syntax::parse;
 
 use crate::support::key_session::{Session, stage};
 

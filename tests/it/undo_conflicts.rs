@@ -1,7 +1,7 @@
 //! Which later changes hinder the undo of a stored edit.
 
-use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibDocument, CibEdit};
+use hatui_model::observe::read_cib;
 
 /// A configuration with these resources. `[a=1 b=2]` is a set of meta attributes.
 fn cib(resources: &str) -> CibDocument {

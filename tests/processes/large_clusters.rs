@@ -3,11 +3,11 @@
 use std::process::Command;
 use std::time::Duration;
 
+use hatui::transport::{Lane, Transport};
 use hatui_action::forecast::preview::{PROGRAM, phrase};
+use hatui_base::wire::{Argv, Exit};
 use hatui_model::model::{PreviewOutput, ResourceId};
 use hatui_model::observe::{preview_argv, read_preview};
-use hatui::transport::{Lane, Transport};
-use hatui_base::wire::{Argv, Exit};
 use hatui_test_harness::{TempFolder, require_command};
 use tokio::io::AsyncReadExt as _;
 

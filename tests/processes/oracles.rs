@@ -13,11 +13,11 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 
 use hatui_action::edit::apply::apply_with_agents;
+use hatui_action::syntax::parse_edit_file;
+use hatui_model::model::tools::cib::CibXml;
 use hatui_model::model::tools::pacemaker::agents::AgentMetadata;
 use hatui_model::observe::agents::read_agent_metadata;
 use hatui_model::observe::read_cib_piece;
-use hatui_action::syntax::parse_edit_file;
-use hatui_model::model::tools::cib::CibXml;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{require_command, seeds};
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 use std::process::Command;
 
 use hatui_model::model::CibVersion;
-use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibDocument, CibEdit, CibXml};
+use hatui_model::observe::read_cib;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::require_command;
 

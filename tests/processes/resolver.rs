@@ -7,8 +7,8 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::process::Command;
 
-use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibElement, SetKind};
+use hatui_model::observe::read_cib;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{require_command, seeds};
 use roxmltree::Document;

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use compare::{Outcome, compare};
-use hatui_sim::{Scenario, Sim, simulate};
 use hatui_base::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
+use hatui_sim::{Scenario, Sim, simulate};
 use hatui_test_harness::{TempFolder, case_count, first_seed, random_cib, require_pacemaker_2_1_5, seeds};
 use roxmltree::{Document, Node};
 

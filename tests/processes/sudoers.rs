@@ -6,12 +6,12 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use std::time::Duration;
 
-use hatui_action::action::Lease;
 use hatui::commands::sudoers::{Allow, text as sudoers};
+use hatui_action::action::Lease;
+use hatui_action::situation::{ActionTarget, DrbdTask, FenceAction, native};
+use hatui_base::wire::{Argv, Stamp};
 use hatui_model::model::{CibVersion, ConnectionErrorKind, DrbdName, NodeName, ResourceId};
 use hatui_model::observe::{sudo_refused, tool_error};
-use hatui_base::wire::{Argv, Stamp};
-use hatui_action::situation::{ActionTarget, DrbdTask, FenceAction, native};
 use hatui_test_harness::{Sandbox, TempFolder, require_file};
 use regex::Regex;
 

@@ -1,9 +1,9 @@
 //! What `hatui provision complete` of a release has read, and what it has left on the nodes when it was killed.
 
+use hatui_base::wire::Stamp;
 use hatui_provision::completion::describe_for_completion;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Facts, Job, Plan, Probe, read_machine, plan};
-use hatui_base::wire::Stamp;
+use hatui_provision::{Facts, Job, Plan, Probe, plan, read_machine};
 use serde_json::Value;
 
 use crate::{Home, RELEASE_0_7, RELEASE_0_8, released};

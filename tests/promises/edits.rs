@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use hatui_model::observe::read_cib;
 use hatui_model::model::tools::cib::{CibDocument, CibEdit, CibXml};
+use hatui_model::observe::read_cib;
 use hatui_test_harness::require_command;
 use serde_json::Value;
 

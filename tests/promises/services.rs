@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_provision::draft::Draft;
-use hatui_provision::{Facts, Input, Job, MachineId, NewKeys, Probe, spec, expected_host, plan};
 use hatui_provision::spec::Spec;
+use hatui_provision::{Facts, Input, Job, MachineId, NewKeys, Probe, expected_host, plan, spec};
 use regex::Regex;
 
 use crate::{RELEASE_0_4, released};

@@ -3,16 +3,18 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui_model::model::tools::outage::downtime::Downtime;
 use hatui::config::file::Config;
-use hatui_model::model::Text;
-use hatui_provision::{Facts, Job, Level, Probe, read_host, read_machine, destroy, plan, record_failover_test, replace};
 use hatui::runtime::state::StateDir;
-use hatui_base::wire::{Argv, Exit, NodeKey, Stamp};
 use hatui_action::action::journal::JournalEntry;
 use hatui_app::session::{Audit, ClusterEvent, DurationRecord};
+use hatui_base::wire::{Argv, Exit, NodeKey, Stamp};
+use hatui_model::model::Text;
+use hatui_model::model::tools::outage::downtime::Downtime;
 use hatui_provision::draft::Draft;
 use hatui_provision::spec::Spec;
+use hatui_provision::{
+    Facts, Job, Level, Probe, destroy, plan, read_host, read_machine, record_failover_test, replace,
+};
 use serde_json::{Value, json};
 
 use crate::{

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::spec::SpecError;
 use crate::format::{CLUSTER_FILE, NewerFormat};
 use crate::input::{self, ReadError, needs_reference};
+use crate::spec::SpecError;
 
 /// The cluster file. Missing values have defaults.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

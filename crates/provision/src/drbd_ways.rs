@@ -1,8 +1,8 @@
 //! The ways to get the DRBD module that work on a system.
 
+use super::Medium;
 use super::os::Os;
 use crate::draft::DrbdDraft;
-use super::Medium;
 
 /// The release of DRBD 9 that has passed the failover test.
 const VERSION: &str = "9.3.3";

@@ -15,10 +15,13 @@ use crate::spec::{Net, Secret};
 use crate::wire::sha256_hex;
 
 pub(super) use data::{Account, Directory, Ownership};
-pub(super) use details::{AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, Installer, LoginObstacle, MirrorAnswer, Mount, PathContent, Selinux};
-use details::{HostUser, ResourceFailures};
 use details::HostDetails;
 pub use details::MachineDetails;
+pub(super) use details::{
+    AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, Installer, LoginObstacle, MirrorAnswer, Mount,
+    PathContent, Selinux,
+};
+use details::{HostUser, ResourceFailures};
 pub use read::{facts_argv, host_argv};
 pub use read::{read_host, read_machine};
 

@@ -1,11 +1,11 @@
 //! Why the first login to a fencing platform fails. The agents say "Unable to connect/login" for all causes, and more only in their
 //! verbose mode, which logs the password. So a node first opens a connection without a login.
 
-use super::platforms::Platform;
-use crate::spec::{Agent, Value};
 use super::Machine;
+use super::platforms::Platform;
 use crate::model::Text;
 use crate::observe::tool_path;
+use crate::spec::{Agent, Value};
 use crate::wire::Argv;
 
 /// Each fence agent needs Python. Its version 3.13 is stricter with certificates than the agents' libcurl, unless the flags say otherwise.

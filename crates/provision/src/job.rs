@@ -8,10 +8,10 @@
 use core::fmt;
 use core::time::Duration;
 
-use super::spec::Spec;
 use super::Disk;
-use crate::spec::{Node, Secret};
+use super::spec::Spec;
 use crate::observe::node_program;
+use crate::spec::{Node, Secret};
 use crate::wire::Argv;
 
 /// The program on a machine.

@@ -85,7 +85,10 @@ use draft::{CorosyncDraft, FenceDraft, SbdDraft};
 pub use drbd_ways::DrbdWay;
 pub use effect::StepEffect;
 pub use erase::Erasure;
-pub use facts::{Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, MachineDetails, NewKeys, Probe, Unit, read_host, read_machine, facts_argv, host_argv};
+pub use facts::{
+    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, MachineDetails, NewKeys, Probe, Unit,
+    facts_argv, host_argv, read_host, read_machine,
+};
 pub use failover_test::failover_test_estimate;
 pub use failover_test::{TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
@@ -93,8 +96,11 @@ pub use medium::Medium;
 pub use medium::is_image;
 pub use os::install_hint;
 pub use plain_secrets::without_plain_secrets;
-pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_tested, plan_erasing, is_new_machine, host_key, fencing, record_failover_test, replace, destroy, expected_host, plan, removal, forecast_steps, complete};
 use plan::is_recorded;
+pub use plan::{
+    Check, Level, Phase, Plan, PlanState, Section, Step, complete, destroy, expected_host, fencing, forecast_steps,
+    host_key, is_new_machine, is_tested, plan, plan_erasing, record_failover_test, removal, replace,
+};
 pub use plan::{Request, Task, Workstation, refused_values};
 pub use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 use spec::{Filesystem, Machines, Module, ModuleSource, Sbd};

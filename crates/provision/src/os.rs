@@ -4,9 +4,9 @@ mod parts;
 
 pub(super) use parts::{MODULE, header_folder, parts};
 
-use crate::spec::Agent;
 use super::{Machine, Module, ModuleSource};
 use crate::model::tools::known_agents::{FenceTool, FenceTraits};
+use crate::spec::Agent;
 use crate::wire::Argv;
 
 /// A supported operating system.

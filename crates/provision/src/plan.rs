@@ -216,13 +216,6 @@ pub struct Step {
 impl Step {
     /// A step outside a plan.
     pub(super) fn standalone(place: MachineId, description: String, job: Job) -> Self {
-        Self {
-            phase: Phase::Service,
-            place,
-            description: description,
-            job,
-            after: Vec::new(),
-            lasts: Duration::from_secs(5),
-        }
+        Self { phase: Phase::Service, place, description, job, after: Vec::new(), lasts: Duration::from_secs(5) }
     }
 }

@@ -14,8 +14,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 pub use fence_parameters::is_switched_off;
-pub(super) use objection::{Objected, is_system_unit, network_flaw};
 use objection::Objection;
+pub(super) use objection::{Objected, is_system_unit, network_flaw};
 use origin::Origin;
 
 pub use super::kinds::ServiceKind;
@@ -529,4 +529,3 @@ impl fmt::Display for SpecError {
         }
     }
 }
-

@@ -6,9 +6,9 @@
 use core::net::{IpAddr, Ipv4Addr};
 use std::collections::BTreeSet;
 
-use crate::spec::Net;
 use super::is_image;
 use crate::model::Text;
+use crate::spec::Net;
 
 /// What a libvirt host, or the first of the existing servers, reports.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

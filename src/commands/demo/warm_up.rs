@@ -5,7 +5,7 @@ use core::time::Duration;
 use hatui_parsers::frame::Nonce;
 
 use crate::model::{Cluster, Feed};
-use crate::observe::{FeedDecoder, FeedOptions, keepalive, watch_argv, Decoded};
+use crate::observe::{Decoded, FeedDecoder, FeedOptions, keepalive, watch_argv};
 use crate::sim::Sim;
 use crate::wire::{Output, RunId, Stamp};
 

@@ -9,7 +9,7 @@ use super::{ProvisionContext, known_hosts};
 use crate::commands::clusters_file::{self, nodes_line};
 use crate::config::file::Config;
 use crate::error::UserError;
-use crate::provision::spec::{Spec, Node};
+use crate::provision::spec::{Node, Spec};
 use crate::runtime::provision::{KnownHosts, proxy_command, shares_a_node};
 use crate::runtime::stream::print_notice;
 use crate::runtime::user_file;

@@ -16,14 +16,14 @@ use crate::commands::watch::continue_monitor;
 use crate::commands::{Context, print, send};
 use crate::error::{UserError, UserErrorKind};
 use crate::model::Text;
-use crate::provision::draft::Draft;
 use crate::provision::complete::Outline;
+use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
 use crate::provision::{
     Check, Facts, Level, Plan, Probe, ProvisionSession, Request, Section, SessionGoal, SessionStage, adoption_obstacle,
 };
-use crate::report::completion::{completion_json, undo_lines};
 use crate::report::JsonError;
+use crate::report::completion::{completion_json, undo_lines};
 use crate::report::provision::provision_error_json;
 use crate::runtime::provision::{
     Connections, EffectRunner, Endpoint, LocalHost, Purpose, RunningCluster, WizardEnding, WizardFiles,

@@ -14,13 +14,13 @@ use super::prompt::{ask, check_name, not_confirmed};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::provision::{Facts, Level, PlanState, Request, Task, TestPart};
-use crate::sequence::drill::engine::DrillOutcome;
 use crate::report::failover_test::{failover_test_json, failover_test_text, outages_text};
-use crate::report::provision::checks_text;
 use crate::report::overview_text;
+use crate::report::provision::checks_text;
 use crate::runtime::provision::{EndedTest, Purpose, TestRun, TestView};
 use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::Outgoing;
+use crate::sequence::drill::engine::DrillOutcome;
 use crate::steps::Cancel;
 
 /// What `hatui provision test` does, and how it reports the result.

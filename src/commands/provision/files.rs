@@ -10,7 +10,9 @@ use super::{FileText, ProvisionContext};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::provision::spec::Spec;
-use crate::provision::{Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Request, Step, without_plain_secrets, expected_host, plan};
+use crate::provision::{
+    Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Request, Step, expected_host, plan, without_plain_secrets,
+};
 use crate::report::provision::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 use crate::runtime::stream::{Stream, print_notice};

@@ -9,7 +9,7 @@ use crate::cli::Options;
 use crate::config::NodeAddress;
 use crate::config::file::{ClusterConfig, Config};
 use crate::error::UserError;
-use crate::provision::spec::{Spec, Node};
+use crate::provision::spec::{Node, Spec};
 use crate::runtime::select::{ConnectionSettings, HostPaths, read_clusters};
 use crate::wire::without_domain;
 

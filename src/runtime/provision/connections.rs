@@ -21,7 +21,10 @@ use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
 use crate::observe::FeedOptions;
 use crate::provision::spec::Spec;
-use crate::provision::{Facts, Host, Machine, MachineId, NewKeys, Probe, read_host, read_machine, host_key, is_new_machine, facts_argv, host_argv};
+use crate::provision::{
+    Facts, Host, Machine, MachineId, NewKeys, Probe, facts_argv, host_argv, host_key, is_new_machine, read_host,
+    read_machine,
+};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::logins::has_terminal;

@@ -8,7 +8,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::provision::fencing::{FIXED_DELAY, PRIORITY_DELAY, RANDOM_DELAY};
-use crate::provision::spec::{Spec, Node, Value};
+use crate::provision::spec::{Node, Spec, Value};
 use crate::runtime::Clock;
 use crate::runtime::select::HostPaths;
 use crate::sim::machines::{HOST, HandMade, InitialMachine, PriorCluster, SimulatedMachines, StepFault};

@@ -15,7 +15,7 @@ use crate::model::units::format_seconds;
 use crate::provision::{
     ApplyOrder, Facts, ProvisionSession, SessionEvent, SessionOrder, SessionStage, Step, step_argv,
 };
-use crate::report::applying::{progress_lines, progress_bar};
+use crate::report::applying::{progress_bar, progress_lines};
 use crate::runtime::Clock;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::steps::RunTag;

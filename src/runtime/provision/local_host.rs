@@ -7,7 +7,7 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::input::value::expand_home;
 use crate::provision::platforms::TYPED_PASSWORD;
-use crate::provision::spec::{Spec, Secret};
+use crate::provision::spec::{Secret, Spec};
 use crate::provision::{Facts, Plan, Request, Workstation};
 use crate::runtime::select::is_local_host;
 use crate::runtime::user_file::read_bytes;

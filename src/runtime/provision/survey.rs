@@ -8,8 +8,8 @@ use crate::observe::tool_path;
 use crate::provision::first_login::Handshake;
 use crate::provision::first_login::ListFailure::{self, NoList};
 use crate::provision::platforms::{ListedMachine, Platform, PlugKind};
-use crate::provision::survey::{Survey, listed_names};
 use crate::provision::spec::{Agent, Secret, Value};
+use crate::provision::survey::{Survey, listed_names};
 use crate::provision::{Facts, MachineId};
 use crate::wire::Argv;
 

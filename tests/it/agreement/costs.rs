@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use hatui_action::forecast::whatif::Question;
-use hatui_model::model::{Failovers, NodeName};
-use hatui_ui::report;
 use hatui_app::session::QueryKind;
 use hatui_app::text::Key;
+use hatui_model::model::{Failovers, NodeName};
+use hatui_ui::report;
 use serde_json::Value;
 
 use super::mishaps::Mishap;
@@ -33,7 +33,8 @@ impl Play {
 
     pub(super) async fn compare_cost_of_loss(&mut self, index: usize) {
         // The rules for watching withhold the scheduler's answers.
-        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync);
+        let is_in_sync =
+            self.open.app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync);
         if self.setting.has_sudo_rules || !self.truth.now().is_sound() || !is_in_sync {
             return;
         }

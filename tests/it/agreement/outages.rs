@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use hatui_app::app::HistoryState;
 use hatui_app::app::event::Event;
-use hatui_model::model::{Item, ResourceId};
-use hatui_ui::report;
 use hatui_app::session::DurationRecord;
 use hatui_base::wire::Stamp;
 use hatui_history::History;
-use hatui_model::model::tools::outage::downtime::{DowntimeSource, Downtime};
+use hatui_model::model::tools::outage::downtime::{Downtime, DowntimeSource};
+use hatui_model::model::{Item, ResourceId};
+use hatui_ui::report;
 
 use super::mishaps::Mishap;
 use super::play::{Play, START};

@@ -2,20 +2,20 @@
 
 use std::time::Duration;
 
-use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
-use hatui_app::app::event::Event;
-use hatui_model::model::Verdict;
-use hatui_model::model::cluster::headline::verdict_word;
-use hatui_model::observe::FeedOptions;
 use hatui::runtime::Clock;
 use hatui::runtime::once::read_once;
 use hatui::runtime::state::StateDir;
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui_ui::ui::Appearance;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::Event;
+use hatui_app::session::{CheckScope, ClusterKind};
 use hatui_base::wire::{NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, CheckScope};
+use hatui_model::model::Verdict;
+use hatui_model::model::cluster::headline::verdict_word;
+use hatui_model::observe::FeedOptions;
+use hatui_sim::{Scenario, Sim};
+use hatui_ui::ui::Appearance;
 
 use super::mishaps::Mishap;
 use super::statements::{Progress, Statement};
@@ -253,7 +253,8 @@ impl Play {
 
     /// Asks `status`, `check`, the metrics and a new monitor. In a quiet cluster, all have the verdict of the open monitor.
     pub(super) async fn ask_new_views(&mut self) {
-        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync);
+        let is_in_sync =
+            self.open.app.session.live().state().replicas.iter().all(hatui_model::model::ReplicaSet::is_in_sync);
         let was_quiet = is_in_sync && self.truth.is_quiet_for(Duration::from_secs(11));
         let began = self.open.clock.now();
         let once = self.read_once().await;

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use hatui_app::session::Session;
+use hatui_base::wire::Stamp;
 use hatui_model::model::Freshness;
+use hatui_sim::RingTruth;
 use hatui_ui::report;
 use hatui_ui::report::check::{self, CheckOptions};
-use hatui_app::session::Session;
-use hatui_sim::RingTruth;
-use hatui_base::wire::Stamp;
 use serde_json::Value;
 
 use super::truth::{Moment, Truth};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui_sim::{NodeTruth, RingTruth, Sim};
 use hatui_base::wire::Stamp;
+use hatui_sim::{NodeTruth, RingTruth, Sim};
 
 #[derive(Debug, Clone)]
 pub(super) struct Moment {

@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use hatui_app::app::command::KeyPage;
 use hatui::commands::help::{CommandGroup, TASKS, VERBS, command, examples, exit_codes, summary};
 use hatui_action::syntax::help::VerbHelp;
+use hatui_app::app::command::KeyPage;
 
 /// The page in roff.
 pub(crate) fn page() -> std::io::Result<String> {

@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use hatui::config::file::Config;
 use hatui_app::app::command::{HelpGroup, KeyLabel, KeyPage};
 use hatui_app::app::pages::page_keys;
-use hatui::config::file::Config;
 use hatui_model::model::cluster::findings::rule_names;
 use regex::Regex;
 

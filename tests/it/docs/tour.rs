@@ -5,18 +5,18 @@
 
 use std::time::Duration;
 
-use hatui_app::app::App;
-use hatui_app::session::effect::Effect;
-use hatui_app::app::event::Event;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, fault_offers};
-use hatui_action::sequence::drill::client::ClientChoice;
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::Stamp;
-use hatui_app::session::{CheckScope, ClusterKind, WantedClient, ClusterEvent};
+use hatui_action::sequence::drill::client::ClientChoice;
+use hatui_app::app::App;
+use hatui_app::app::event::Event;
+use hatui_app::session::effect::Effect;
+use hatui_app::session::{CheckScope, ClusterEvent, ClusterKind, WantedClient};
 use hatui_app::text::Key;
+use hatui_base::wire::Stamp;
+use hatui_sim::{Scenario, Sim};
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use super::read;
 use super::tables::assert_generated;

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, LazyLock};
 
 use hatui_action::edit::apply::{EditCommand, EditedCib, apply_with_agents};
-use hatui_model::model::tools::pacemaker::agents::AgentMetadata;
-use hatui_model::observe::agents::read_agent_metadata;
-use hatui_model::observe::read_cib;
 use hatui_action::situation::remark::Remark;
 use hatui_action::syntax::parse_edit_file;
 use hatui_model::model::tools::cib::{CibDocument, CibXml};
+use hatui_model::model::tools::pacemaker::agents::AgentMetadata;
+use hatui_model::observe::agents::read_agent_metadata;
+use hatui_model::observe::read_cib;
 
 pub(super) const CIB: &str = include_str!("hand-made-cib.xml");
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use hatui_model::observe::read_cib;
 use hatui_action::syntax::parse_edit_file;
+use hatui_model::observe::read_cib;
 
 use super::{laws, remark};
 

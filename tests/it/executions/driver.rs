@@ -1,14 +1,14 @@
 //! Runs a plan in a simulated situation.
 
 use hatui_action::action::catalog::plan;
+use hatui_action::action::journal::TemporaryChange;
 use hatui_action::action::plan::ActionPlan;
 use hatui_action::action::{ActionVerdict, Execution, ExecutionOrder};
-use hatui_action::action::journal::TemporaryChange;
-use hatui_base::steps::RunTag;
 use hatui_action::forecast::preview::Preview;
-use hatui_model::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
 use hatui_action::syntax::parse;
+use hatui_base::steps::RunTag;
 use hatui_base::wire::{Argv, Exit, NodeKey};
+use hatui_model::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
 
 use super::actions::ActionCase;
 use super::faults::Fault;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui_model::model::tools::outage::downtime::Downtime;
 use hatui_action::action::{OutagePhase, OutageTimeline, Stopwatch};
+use hatui_model::model::tools::outage::downtime::Downtime;
 use hatui_model::model::{CompletedOperation, Item, NodeName, PacemakerStatus, ResourceId, Role, Task};
 
 use crate::support::world::World;

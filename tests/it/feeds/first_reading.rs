@@ -1,9 +1,9 @@
 //! What the first data of a node must already show, because a command may get no more.
 
 use hatui_app::app::App;
-use hatui_model::model::Feed;
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_base::wire::{NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_model::model::Feed;
 
 use super::{NONCE, fixture, frame, hello};
 

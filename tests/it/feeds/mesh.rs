@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use hatui_model::model::{Cluster, DiskState, Feed, NodeName, Replication, Equality};
+use hatui_model::model::{Cluster, DiskState, Equality, Feed, NodeName, Replication};
 
 use super::{cluster, frame, hello};
 

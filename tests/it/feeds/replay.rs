@@ -4,10 +4,10 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use hatui_model::model::units::size;
-use hatui_model::model::{Cluster, ConnectionState, Feed, NodeName, Equality, ReplicaVolume, Resync};
-use hatui_model::observe::{FeedDecoder, Decoded};
 use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::units::size;
+use hatui_model::model::{Cluster, ConnectionState, Equality, Feed, NodeName, ReplicaVolume, Resync};
+use hatui_model::observe::{Decoded, FeedDecoder};
 
 use super::{NONCE, fixture, frame, hello};
 

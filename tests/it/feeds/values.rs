@@ -6,17 +6,17 @@ use std::sync::Arc;
 
 use hatui_app::app::App;
 use hatui_app::app::event::Event;
-use hatui_model::model::{Cluster, Feed, Verdict};
+use hatui_app::session::{ClusterEvent, ClusterKind};
+use hatui_app::text::Key;
+use hatui_base::wire::NodeKey;
 use hatui_model::model::cluster::findings::Severity;
+use hatui_model::model::reports::values::Soundness;
+use hatui_model::model::tools::cib::CibReading;
+use hatui_model::model::{Cluster, Feed, Verdict};
 use hatui_model::observe::read_cib;
 use hatui_model::observe::values::{StateField, crm_mon, drbd};
 use hatui_ui::report::{self, TextOptions};
-use hatui_app::text::Key;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_base::wire::NodeKey;
-use hatui_app::session::{ClusterKind, ClusterEvent};
-use hatui_model::model::reports::values::Soundness;
-use hatui_model::model::tools::cib::CibReading;
 use serde_json::Value;
 
 use super::{NONCE, at, decode, fixture, frame, hello};
@@ -93,7 +93,11 @@ fn with_resources(app: &App, resources: &str) -> App {
     );
     let mut cluster = app.cluster().clone();
     let reading = CibReading::Whole(Arc::new(read_cib(xml.as_bytes()).unwrap()));
-    cluster.observe_answer(hatui_model::model::QueryAnswer::Cib { reading, configuration: None, fail_counts: Vec::new() });
+    cluster.observe_answer(hatui_model::model::QueryAnswer::Cib {
+        reading,
+        configuration: None,
+        fail_counts: Vec::new(),
+    });
     cluster.observe_answer(hatui_model::model::QueryAnswer::CibIsCurrent(true));
     cluster.refresh(app.session.now());
     App::new(ClusterKind::Real, None, &[], app.session.now()).with_cluster(cluster)

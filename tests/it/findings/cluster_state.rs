@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
-use hatui_model::model::{ConnectionState, DiskState, FactKey, Freshness, NodeName, NodeState, RingId, NodeConnection};
 use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, RingId};
 
 /// The result of a situation; `toml` contains only the fields of a case.
 fn play_toml(toml: &str) -> Outcome {
@@ -292,6 +292,10 @@ fn a_short_stop_is_moving_and_changes_no_verdict() {
     };
     for (second, word, verdict) in [(1, "MOVING", "HEALTHY"), (15, "MOVING", "HEALTHY"), (16, "CRITICAL", "CRITICAL")] {
         let cluster = stopping(second);
-        assert_eq!((hatui_model::model::cluster::headline::verdict_word(&cluster), cluster.verdict().word()), (word, verdict), "{second} s");
+        assert_eq!(
+            (hatui_model::model::cluster::headline::verdict_word(&cluster), cluster.verdict().word()),
+            (word, verdict),
+            "{second} s"
+        );
     }
 }

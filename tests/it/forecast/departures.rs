@@ -9,8 +9,7 @@ use serde_json::json;
 use super::{Pair, WITH_FENCING, assert_has};
 
 async fn three_nodes(replacements: &[[&str; 2]]) -> Pair {
-    Pair::of_scenario(include_str!("../../../crates/sim/src/scenarios/three-nodes.toml").to_owned(), replacements)
-        .await
+    Pair::of_scenario(include_str!("../../../crates/sim/src/scenarios/three-nodes.toml").to_owned(), replacements).await
 }
 
 /// Two of three nodes run. Returns the one with `nfs`, and the other one.

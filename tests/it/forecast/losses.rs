@@ -1,8 +1,8 @@
 //! Losses that follow from a setting of SBD, DRBD or a fence device.
 
 use hatui_action::forecast::whatif::Question;
-use hatui_model::model::NodeName;
 use hatui_app::session::CheckScope;
+use hatui_model::model::NodeName;
 use serde_json::json;
 
 use super::previews::with_only_an_old_copy;

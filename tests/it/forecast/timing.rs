@@ -1,7 +1,7 @@
 //! How long a failover takes, by the settings in force.
 
-use hatui_app::app::actions::Stage;
 use hatui_action::forecast::whatif::Question;
+use hatui_app::app::actions::Stage;
 use hatui_app::session::QueryKind;
 use hatui_model::model::claim::{Claim, WritePause};
 

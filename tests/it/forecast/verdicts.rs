@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui_sim::{Fault, FaultTarget};
 use hatui_base::wire::Argv;
+use hatui_sim::{Fault, FaultTarget};
 
 use super::{MINUTE, Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 use hatui_action::action::intent::Intent;
 use hatui_app::app::Subject;
 use hatui_app::app::actions::Stage;
-use hatui_model::model::{DrbdName, NodeName};
 use hatui_app::text::Key;
+use hatui_model::model::{DrbdName, NodeName};
 
 use super::{Pair, WITH_FENCING};
 use crate::support::key_session::stage;

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use hatui_action::action::plan::ActionPlan;
 use hatui_action::action::{Expect, Outcome, StackState};
-use hatui_app::app::actions::Stage;
 use hatui_action::situation::remark::{Remark, RemarkLevel};
+use hatui_app::app::actions::Stage;
 
 use super::history::{Cause, Interruption};
 use super::shape::{Protection, nodes_in, numbered};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_sim::CopyTruth;
 use hatui_action::situation::remark::Remark;
+use hatui_sim::CopyTruth;
 
 use super::shape::{Shape, nodes_in, numbered};
 use super::site::Site;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use hatui_sim::CopyTruth;
 use hatui_action::situation::remark::{Remark, RemarkLevel};
+use hatui_sim::CopyTruth;
 
 use super::action::Action;
 use super::shape::{nodes_in, numbered};

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use hatui_sim::{CopyTruth, Fault, FaultTarget, Sim};
 use hatui_base::wire::{Argv, NodeKey, Output, RunId, Stamp};
+use hatui_sim::{CopyTruth, Fault, FaultTarget, Sim};
 
 use super::ledger::Ledger;
 use super::shape::Shape;

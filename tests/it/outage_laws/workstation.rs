@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use hatui_action::action::plan::ActionPlan;
+use hatui_action::situation::remark::{Remark, RemarkLevel};
+use hatui_action::syntax::parse;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
 use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::session::{ClusterEvent, ClusterKind};
+use hatui_base::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 use hatui_model::model::{Contact, Feed};
 use hatui_model::observe::{connection_error, copies_argv, files_argv, keepalive, logs_argv, preview_argv, tool_argv};
-use hatui_action::situation::remark::{Remark, RemarkLevel};
-use hatui_action::syntax::parse;
-use hatui_base::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
 
 use super::site::Site;
 

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use hatui_action::sequence::drill::client::{ClientChoice, ClientTarget};
+use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_ui::report::rolling::{rolling_json, rolling_record};
 use hatui_ui::report::run_record::RecordContext;
-use hatui_action::sequence::drill::client::{ClientChoice, ClientTarget};
-use hatui_sim::{Fault, FaultTarget, Scenario};
-use hatui_base::wire::Argv;
-use hatui_app::text::Key;
 
 use super::{TWO_NODES, begin, order, page, restarted, serves, until_shown};
 use crate::support::key_session::Session;

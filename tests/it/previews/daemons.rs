@@ -4,8 +4,8 @@ use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use hatui_action::action::plan::PreviewRequest;
 use hatui_action::action::catalog::plan;
+use hatui_action::action::plan::PreviewRequest;
 use hatui_action::forecast::preview::{PROGRAM, PreviewStep};
 use hatui_action::situation::Situation;
 use hatui_action::syntax::parse;

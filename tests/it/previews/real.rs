@@ -5,15 +5,15 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::support::reports::plan_text;
+use hatui_action::forecast::preview::{PROGRAM, Preview};
+use hatui_action::syntax::parse;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
 use hatui_app::session::effect::{Effect, NodeJob};
-use hatui_action::forecast::preview::{PROGRAM, Preview};
+use hatui_app::session::{ClusterEvent, ClusterKind};
+use hatui_base::wire::{Exit, NodeKey, RunId, Stamp};
 use hatui_model::model::Feed;
 use hatui_model::observe::read_preview;
-use hatui_action::syntax::parse;
-use hatui_base::wire::{Exit, NodeKey, RunId, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use crate::support::golden::assert_golden;

@@ -6,7 +6,9 @@
 //! A stage that starts with `only ` has changes but no resulting state. `may WEB, ` enables the resource WEB before the
 //! stage.
 
-use hatui_model::model::{Change, ChangeKind, Item, NodeName, PreviewOutput, Primitive, ResourceId, Role, SimulatedStatus, Simulation, Text};
+use hatui_model::model::{
+    Change, ChangeKind, Item, NodeName, PreviewOutput, Primitive, ResourceId, Role, SimulatedStatus, Simulation, Text,
+};
 
 use crate::support::world::World;
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui_model::model::ResourceId;
 use hatui_action::forecast::preview::Preview;
+use hatui_model::model::ResourceId;
 
 use super::short_simulations::preview_output;
 use crate::support::world::World;

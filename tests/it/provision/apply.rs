@@ -4,11 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, MachineId, Phase, Plan, PlanFn, Probe, Section, Step, plan_erasing};
-use hatui_ui::report::applying::{progress_lines, applied_text};
-use hatui_ui::report::provision::{provision_json, provision_text};
 use hatui_base::steps::RunTag;
 use hatui_base::wire::{Argv, Exit, Stamp};
+use hatui_provision::{
+    Apply, ApplyOrder, ApplyOutcome, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, MachineId, Phase,
+    Plan, PlanFn, Probe, Section, Step, plan_erasing,
+};
+use hatui_ui::report::applying::{applied_text, progress_lines};
+use hatui_ui::report::provision::{provision_json, provision_text};
 
 use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};
 

@@ -4,18 +4,18 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use hatui_action::sequence::drill::engine::DrillOutcome;
 use hatui_app::app::actions::Stage;
-use hatui_model::model::{NodeName, NodeConnection};
+use hatui_app::text::Key;
+use hatui_base::wire::{Argv, Stamp};
+use hatui_model::model::{NodeConnection, NodeName};
 use hatui_provision::failover_test::client::ClientEvent;
 use hatui_provision::failover_test::order::TestOrder;
-use hatui_provision::spec::ServiceKind;
 use hatui_provision::failover_test::{FailoverTest, TestEvent};
+use hatui_provision::spec::ServiceKind;
 use hatui_provision::{Input, Job, Step, TestPart, writer_argv};
-use hatui_action::sequence::drill::engine::DrillOutcome;
-use hatui_ui::report::failover_test::{failover_test_json, failover_test_text};
-use hatui_base::wire::{Argv, Stamp};
-use hatui_app::text::Key;
 use hatui_test_harness::{Sandbox, require_command};
+use hatui_ui::report::failover_test::{failover_test_json, failover_test_text};
 use regex::Regex;
 
 use crate::support::key_session::{Session, stage};
@@ -260,7 +260,8 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 async fn failed_operation_ends_failover_test_at_once() {
     let mut session = two_nodes().await;
     session.demo.inject('a').unwrap();
-    let has_failed = |app: &hatui_app::app::App| !app.session.live().state().status.as_ref().unwrap().failures.is_empty();
+    let has_failed =
+        |app: &hatui_app::app::App| !app.session.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     let began = session.clock.now();
     let mut test = failover_test(&[TestPart::Move], began);

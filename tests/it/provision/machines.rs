@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use hatui_provision::spec::{Spec, Net};
+use hatui_provision::spec::{Net, Spec};
 use hatui_provision::{Domain, Facts, Host, Input, Job, Level, MachineId, Phase, Plan, Probe, plan, removal};
 use hatui_test_harness::{TempFolder, require};
 

@@ -1,7 +1,7 @@
 //! A secret that a cluster file may have as plain text.
 
-use hatui_provision::{Input, plan};
 use hatui_provision::spec::Spec;
+use hatui_provision::{Input, plan};
 use hatui_ui::report::provision::{provision_json, provision_text};
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts};

@@ -1,10 +1,10 @@
 //! The programs that read and copy the data of a service, on real files.
 
+use hatui_base::wire::Argv;
 use hatui_provision::spec::Spec;
 use hatui_provision::{Input, Job, Machine};
-use hatui_ui::report::provision::checks_text;
-use hatui_base::wire::Argv;
 use hatui_test_harness::{Sandbox, require_command};
+use hatui_ui::report::provision::checks_text;
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
 use crate::support::provisioning::in_sandbox::InSandbox as _;

@@ -1,11 +1,11 @@
 //! What only some sites have: other kinds of fencing, a host for each node, DRBD 9, a file system to import. The real tools read
 //! what is written for them.
 
-use hatui_provision::spec::{Spec, Net};
-use hatui_provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, plan, plan_erasing};
-use hatui_ui::report::provision::checks_text;
 use hatui_base::wire::Argv;
+use hatui_provision::spec::{Net, Spec};
+use hatui_provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, plan, plan_erasing};
 use hatui_test_harness::{Sandbox, require_command};
+use hatui_ui::report::provision::checks_text;
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};
 use crate::support::provisioning::in_sandbox::InSandbox as _;

@@ -1,10 +1,10 @@
 //! The inputs of the classic tutorial: an ISO, a release that has ended, and DRBD from source. Also the mirror of a site.
 
 use hatui_provision::spec::Spec;
-use hatui_provision::{Input, Job, Level, Machine, Plan, is_image, plan, host_argv};
-use hatui_ui::report::provision::checks_text;
-use hatui_ui::report::overview_text;
+use hatui_provision::{Input, Job, Level, Machine, Plan, host_argv, is_image, plan};
 use hatui_test_harness::{Sandbox, require_command};
+use hatui_ui::report::overview_text;
+use hatui_ui::report::provision::checks_text;
 
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden};
 use crate::support::provisioning::in_sandbox::{InSandbox as _, NONCE};

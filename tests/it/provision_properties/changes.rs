@@ -4,12 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;
 
-use hatui_provision::draft::Draft;
-use hatui_provision::spec::{Spec, Secret};
-use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Step, describe_cluster, destroy, plan, plan_erasing, replace};
-use hatui_ui::report::provision::{provision_summary, provision_text};
-use hatui_sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
 use hatui_base::wire::Exit;
+use hatui_provision::draft::Draft;
+use hatui_provision::spec::{Secret, Spec};
+use hatui_provision::{
+    Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Step,
+    describe_cluster, destroy, plan, plan_erasing, replace,
+};
+use hatui_sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
+use hatui_ui::report::provision::{provision_summary, provision_text};
 use proptest::prelude::*;
 
 use super::deployment::{Deployment, End, HOSTS, Interruption};

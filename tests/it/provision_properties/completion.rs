@@ -8,13 +8,13 @@ mod running;
 
 use std::time::Duration;
 
-use hatui_provision::completion::{Part, describe_for_completion};
-use hatui_provision::draft::{Draft, ServiceDraft, FencingDraft};
-use hatui_provision::spec::Spec;
-use hatui_provision::{Facts, Job, Level, Machine, Probe, describe_cluster, read_machine, destroy, plan, facts_argv};
-use hatui_ui::report::provision::provision_text;
-use hatui_sim::machines::{HandMade, SimulatedMachines};
 use hatui_base::wire::Argv;
+use hatui_provision::completion::{Part, describe_for_completion};
+use hatui_provision::draft::{Draft, FencingDraft, ServiceDraft};
+use hatui_provision::spec::Spec;
+use hatui_provision::{Facts, Job, Level, Machine, Probe, describe_cluster, destroy, facts_argv, plan, read_machine};
+use hatui_sim::machines::{HandMade, SimulatedMachines};
+use hatui_ui::report::provision::provision_text;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 

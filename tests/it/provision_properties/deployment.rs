@@ -3,11 +3,14 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use hatui_provision::spec::{Spec, Node};
-use hatui_provision::{Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Step, read_host, read_machine, step_argv, destroy, plan_erasing, replace, facts_argv, host_argv};
-use hatui_ui::report::provision::provision_text;
-use hatui_sim::machines::{HOST, SimulatedMachines, StepFault};
 use hatui_base::wire::{Argv, Exit, sha256_hex};
+use hatui_provision::spec::{Node, Spec};
+use hatui_provision::{
+    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Step, destroy,
+    facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
+};
+use hatui_sim::machines::{HOST, SimulatedMachines, StepFault};
+use hatui_ui::report::provision::provision_text;
 
 const NONCE: &str = "0123456789abcdef";
 /// The libvirt hosts of the first nodes, if each has its own.

@@ -1,10 +1,10 @@
 //! A cluster file and the answers of a completion pass the same rules, and a planned cluster gets the findings of `status`.
 
 use hatui_provision::completion::{Answers, describe_for_completion};
-use hatui_provision::spec::{Spec, Net};
-use hatui_provision::{Address, Facts, Machine, MachineId, Probe, read_machine, plan, facts_argv};
-use hatui_ui::report::provision::provision_text;
+use hatui_provision::spec::{Net, Spec};
+use hatui_provision::{Address, Facts, Machine, MachineId, Probe, facts_argv, plan, read_machine};
 use hatui_sim::machines::HandMade;
+use hatui_ui::report::provision::provision_text;
 
 use super::deployment::{Deployment, End};
 use super::{START, provision_fixtures};

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use hatui_action::forecast::preview::PreviewStep;
-use hatui_provision::{forecast_steps, plan};
-use hatui_ui::report::overview_text;
-use hatui_sim::Scenario;
-use hatui_base::wire::Argv;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_provision::{forecast_steps, plan};
+use hatui_sim::Scenario;
+use hatui_ui::report::overview_text;
 
 use super::changes::edit;
 use super::operator::Operator;

@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
+use hatui_base::wire::{Argv, Exit};
 use hatui_provision::draft::Draft;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Facts, File, Input, Job, Level, Plan, PlanState, destroy, plan, plan_erasing};
-use hatui_ui::report::provision::{provision_text, checks_text};
-use hatui_ui::report::overview_text;
+use hatui_provision::{
+    Apply, ApplyOrder, ApplyOutcome, Facts, File, Input, Job, Level, Plan, PlanState, destroy, plan, plan_erasing,
+};
 use hatui_sim::machines::{HOST, ReadFault};
-use hatui_base::wire::{Argv, Exit};
+use hatui_ui::report::overview_text;
+use hatui_ui::report::provision::{checks_text, provision_text};
 
 use super::START;
 use super::changes::{apply_and_check, draft, node, replanned, simulate};
@@ -327,8 +329,7 @@ fn growth_needs_room_and_is_named_as_final() {
     assert_has(&plan, Level::Refused, "check the unit of `size`");
     let mut deployment = simulate("made", "made larger", 0);
     let facts = deployment.read();
-    let summary =
-        overview_text(&deployment.spec, &facts, &hatui_provision::plan(&deployment.spec, &facts), false);
+    let summary = overview_text(&deployment.spec, &facts, &hatui_provision::plan(&deployment.spec, &facts), false);
     assert!(summary.contains("cannot undo: ha-node-1: enlarge the disk for store to 6.0 GiB"), "{summary}");
 }
 

@@ -9,12 +9,12 @@ use std::fmt::Write as _;
 use std::sync::OnceLock;
 use std::time::Duration;
 
+use hatui_base::wire::Argv;
 use hatui_provision::draft::Draft;
 use hatui_provision::spec::Spec;
 use hatui_provision::{Erasure, Job, Level, Step};
-use hatui_ui::report::provision::checks_text;
 use hatui_sim::machines::{HOST, ReadFault, SavedMachine, SurviveRelease};
-use hatui_base::wire::Argv;
+use hatui_ui::report::provision::checks_text;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

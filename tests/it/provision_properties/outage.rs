@@ -1,10 +1,10 @@
 //! Provisioning meets what `cluster stop` and `cluster survive` have left.
 
+use hatui_base::wire::Argv;
 use hatui_provision::{ApplyOutcome, Level, Plan, PlanState, destroy, plan};
-use hatui_ui::report::provision::checks_text;
 use hatui_sim::machines::SurviveRelease;
 use hatui_sim::machines::SurviveRelease::{WithRecord, WithoutRecord};
-use hatui_base::wire::Argv;
+use hatui_ui::report::provision::checks_text;
 
 use super::changes::{apply_and_check, node, spec};
 use super::deployment::{End, Interruption};

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use hatui_base::wire::Argv;
 use hatui_provision::draft::Draft;
 use hatui_provision::spec::Spec;
 use hatui_provision::{Job, Level, Probe, plan};
-use hatui_ui::report::provision::checks_text;
 use hatui_sim::machines::ReadFault;
-use hatui_base::wire::Argv;
+use hatui_ui::report::provision::checks_text;
 use proptest::prelude::*;
 use proptest::sample::select;
 

@@ -1,10 +1,10 @@
 //! Golden screens, text and styles: every pane and overlay, in each size and theme.
 
 use hatui_app::app::{App, Pane, Subject};
-use hatui_model::model::Text;
 use hatui_app::session::ClusterEvent;
-use hatui_ui::ui::{Appearance, Symbols, Theme};
 use hatui_app::text::Key;
+use hatui_model::model::Text;
+use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use super::{DARK, SIZES, appearance};
 use crate::support::golden::assert_golden;

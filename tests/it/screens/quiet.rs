@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use hatui_app::app::{App, Pane};
+use hatui_app::text::Key;
 use hatui_model::model::{Verdict, units};
 use hatui_ui::ui::{self, Appearance, Theme};
-use hatui_app::text::Key;
 use ratatui::style::{Color, Modifier};
 
 use super::DARK;

@@ -2,13 +2,13 @@
 
 use hatui_action::action::Outcome;
 use hatui_action::action::catalog::plan;
-use hatui_app::app::actions::Stage;
-use hatui_app::app::command::Command;
-use hatui_model::model::{DrbdName, DrbdPolicies, Text};
 use hatui_action::situation::Situation;
 use hatui_action::syntax::parse;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::command::Command;
 use hatui_base::wire::Argv;
 use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{DrbdName, DrbdPolicies, Text};
 
 use super::outage::{assert_in_order, faults};
 use super::{complete, enter, pass, shown};

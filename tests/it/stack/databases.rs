@@ -2,8 +2,8 @@
 
 use hatui_action::action::Outcome;
 use hatui_app::app::actions::Stage;
-use hatui_sim::Scenario;
 use hatui_base::wire::Argv;
+use hatui_sim::Scenario;
 
 use super::outage::{assert_in_order, faults};
 use super::{complete, enter, pass, shown};

@@ -2,8 +2,8 @@
 
 use hatui_action::action::Outcome;
 use hatui_app::app::actions::Stage;
-use hatui_model::model::Verdict;
 use hatui_base::wire::Argv;
+use hatui_model::model::Verdict;
 
 use super::{MINUTES, complete, enter, pass, shown};
 use crate::support::key_session::{Session, stage};

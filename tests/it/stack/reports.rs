@@ -6,9 +6,9 @@ use std::time::Duration;
 use crate::support::reports::plan_text;
 use hatui_action::action::Outcome;
 use hatui_app::app::actions::Stage;
-use hatui_sim::Scenario;
-use hatui_base::wire::Argv;
 use hatui_app::text::Key;
+use hatui_base::wire::Argv;
+use hatui_sim::Scenario;
 
 use super::outage::{assert_in_order, faults};
 use super::{MINUTES, complete, enter, pass, shown};

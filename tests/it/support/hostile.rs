@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use hatui_model::model::*;
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::*;
 
 use crate::support::situations::{Situation, named};
 

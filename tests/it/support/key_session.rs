@@ -2,25 +2,25 @@
 
 use std::time::Duration;
 
-use hatui_action::action::Danger;
-use hatui_app::app::actions::Stage;
-use hatui_app::session::effect::{Effect, NodeJob};
-use hatui_app::app::event::{Event, Mouse};
-use hatui_app::app::App;
-use hatui_app::app::screen::KeyTarget;
-use hatui_model::model::{Freshness, NodeConnection};
-use hatui_model::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
-use hatui_sim::{Scenario, Sim};
 use hatui::transport::{Lane, SimulatedCluster, Transport};
+use hatui_action::action::Danger;
+use hatui_app::app::App;
+use hatui_app::app::actions::Stage;
+use hatui_app::app::event::{Event, Mouse};
+use hatui_app::app::screen::KeyTarget;
+use hatui_app::session::effect::{Effect, NodeJob};
+use hatui_app::session::{ClusterEvent, ClusterKind};
+use hatui_app::text::Key;
+use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_model::model::{Freshness, NodeConnection};
+use hatui_model::observe::FeedOptions;
+use hatui_sim::{Scenario, Sim};
 use hatui_ui::ui::Appearance;
 use hatui_ui::ui::hits::hit;
-use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
-use hatui_app::session::{ClusterKind, ClusterEvent};
-use hatui_app::text::Key;
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 
@@ -155,7 +155,9 @@ impl Session {
             let state = app.session.live().state();
             let is_live =
                 |connection: &NodeConnection| matches!(connection, NodeConnection::Connected(Freshness::Live, _));
-            let has_no_drbd = |view: &hatui_model::model::View| view.drbd_mode == Some(hatui_model::model::reports::observation::DrbdMode::Absent);
+            let has_no_drbd = |view: &hatui_model::model::View| {
+                view.drbd_mode == Some(hatui_model::model::reports::observation::DrbdMode::Absent)
+            };
             state.status.is_some()
                 && state.quorum.is_some()
                 && (!state.replicas.is_empty() || app.session.live().views().values().all(has_no_drbd))
@@ -168,12 +170,18 @@ impl Session {
     pub(crate) fn send_frame(&mut self, node: usize, head: &str, payload: &str) {
         let node = self.demo.nodes()[node].clone();
         let bytes = format!("@hatui {} {head} bytes={}\n{payload}\n", self.corosync_nonces[&node], payload.len());
-        self.handle(ClusterEvent::FeedBytes { node, feed: hatui_model::model::Feed::Corosync, bytes: bytes.into_bytes() });
+        self.handle(ClusterEvent::FeedBytes {
+            node,
+            feed: hatui_model::model::Feed::Corosync,
+            bytes: bytes.into_bytes(),
+        });
     }
 
     pub(crate) fn handle(&mut self, event: impl Into<Event>) {
         let event = event.into();
-        if let Event::Session(ClusterEvent::FeedStarted { node, feed: hatui_model::model::Feed::Corosync, nonce }) = &event {
+        if let Event::Session(ClusterEvent::FeedStarted { node, feed: hatui_model::model::Feed::Corosync, nonce }) =
+            &event
+        {
             self.corosync_nonces.insert(node.clone(), nonce.clone());
         }
         for effect in self.app.handle(event, self.clock.now()) {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use hatui_app::app::App;
 use hatui_app::app::event::Event;
-use hatui_ui::ui::{self, Appearance};
 use hatui_base::wire::Stamp;
+use hatui_ui::ui::{self, Appearance};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use ratatui::buffer::Buffer;

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui_model::model::*;
 use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::reports::observation::{Identity, Observation, Observed};
+use hatui_model::model::*;
 
 use crate::support::situations::Situation;
 

@@ -4,14 +4,16 @@ use std::sync::Arc;
 
 use std::time::Duration;
 
-use hatui_app::app::event::{Event, FaultOffer};
 use hatui_app::app::App;
-use hatui_model::model::{ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text};
-use hatui_base::wire::{Exit, NodeKey};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::app::event::{Event, FaultOffer};
 use hatui_app::session::effect::CommandLine;
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
+use hatui_base::wire::{Exit, NodeKey};
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::{
+    ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text,
+};
 
 use crate::support::situations::named;
 

@@ -2,9 +2,9 @@
 
 use crate::support::cases::play::{OUTCOMES, Outcome};
 use hatui_app::app::{App, Pane, Subject};
-use hatui_model::model::Cluster;
-use hatui_base::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
+use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::Cluster;
 use hatui_model::model::reports::observation::{Observation, Observed};
 
 /// A cluster after all steps of a situation.

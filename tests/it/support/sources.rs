@@ -20,7 +20,8 @@ pub(crate) fn source_folders() -> Vec<PathBuf> {
 /// The `src` that has this layer.
 pub(crate) fn source_folder_of(layer: &str) -> PathBuf {
     let has_layer = |src: &PathBuf| {
-        src.ends_with(format!("crates/{layer}/src")) || (!has_one_layer(src) && (src.join(layer).is_dir() || src.join(layer).with_extension("rs").is_file()))
+        src.ends_with(format!("crates/{layer}/src"))
+            || (!has_one_layer(src) && (src.join(layer).is_dir() || src.join(layer).with_extension("rs").is_file()))
     };
     source_folders().into_iter().find(has_layer).unwrap_or_else(|| panic!("there is no layer {layer}"))
 }

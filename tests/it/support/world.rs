@@ -8,12 +8,12 @@ pub(crate) use crate::support::cases::cluster::NodeData;
 use crate::support::cases::cluster::{healthy_nodes, node_ids};
 use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
-use hatui_app::app::App;
-use hatui_model::model::{Cluster, Feed, Item, PacemakerStatus};
-use hatui_base::wire::{NodeKey, Stamp};
 use hatui_action::situation::Situation;
+use hatui_app::app::App;
 use hatui_app::session::ClusterKind;
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{Cluster, Feed, Item, PacemakerStatus};
 use std::sync::LazyLock;
 
 const START: u64 = 1_800_000_000;

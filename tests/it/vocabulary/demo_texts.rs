@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use hatui_action::forecast::whatif::Question;
 use hatui_app::app::App;
 use hatui_app::app::actions::Stage;
-use hatui_action::forecast::whatif::Question;
-use hatui_model::model::ResourceId;
-use hatui_ui::report::{self, TextOptions};
-use hatui_sim::FaultMenuEntry;
 use hatui_app::session::{CheckScope, Explanation, QueryKind};
 use hatui_app::text::Key;
+use hatui_model::model::ResourceId;
+use hatui_sim::FaultMenuEntry;
+use hatui_ui::report::{self, TextOptions};
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 
@@ -95,7 +95,9 @@ impl<'a> Collector<'a> {
     async fn preview(&mut self, command: &str) -> bool {
         self.session.press(&[Key::Esc, Key::Esc]);
         let command = command.replace("SERVICE", &self.service);
-        let Ok(intent) = hatui_action::syntax::parse(&command, self.session.app.session.situation()) else { return false };
+        let Ok(intent) = hatui_action::syntax::parse(&command, self.session.app.session.situation()) else {
+            return false;
+        };
         for effect in self.session.app.preview_action(&intent) {
             self.session.perform(effect);
         }

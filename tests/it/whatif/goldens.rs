@@ -2,16 +2,16 @@
 
 use crate::support::reports::what_if_text;
 use hatui_app::app::App;
-use hatui_app::session::effect::Effect;
 use hatui_app::app::event::Event;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
+use hatui_app::session::effect::Effect;
+use hatui_app::session::{ClusterEvent, DurationRecord, QueryKind};
+use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::{Item, NodeName, Primitive, Role};
 use hatui_ui::report::what_if_json;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
-use hatui_app::session::{DurationRecord, QueryKind, ClusterEvent};
-use hatui_app::text::Key;
-use hatui_model::model::reports::observation::Observed;
 
 use super::stub_scheduler::{answer_all, preview_run, reply};
 use crate::support::golden::assert_golden;

@@ -4,9 +4,9 @@ use hatui_action::forecast::whatif::{self, Answer, Outlook, Question, ResourceOu
 use std::time::Duration;
 
 use hatui_app::app::App;
-use hatui_model::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
-use hatui_app::session::{QueryKind, ClusterEvent};
+use hatui_app::session::{ClusterEvent, QueryKind};
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};
 use crate::support::situations::{Situation, named};

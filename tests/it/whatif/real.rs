@@ -3,12 +3,12 @@
 use std::path::Path;
 use std::process::Command;
 
-use hatui_app::app::App;
 use hatui_action::forecast::preview::PROGRAM;
 use hatui_action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui_model::model::{Feed, NodeName};
+use hatui_app::app::App;
+use hatui_app::session::{ClusterEvent, ClusterKind, QueryKind};
 use hatui_base::wire::{NodeKey, Stamp};
-use hatui_app::session::{ClusterKind, QueryKind, ClusterEvent};
+use hatui_model::model::{Feed, NodeName};
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use super::stub_scheduler::{NONCE, answer_with, frame};

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use hatui_action::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use hatui_app::app::App;
-use hatui_app::session::effect::Effect;
 use hatui_app::app::event::Event;
 use hatui_app::app::screen::Overlay;
-use hatui_model::model::{Item, PacemakerStatus};
-use hatui_base::wire::Stamp;
-use hatui_action::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
-use hatui_app::session::{ClusterKind, ClusterEvent};
+use hatui_app::session::effect::Effect;
+use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
+use hatui_base::wire::Stamp;
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::{Item, PacemakerStatus};
 
 use super::stub_scheduler::{answer_all, preview_run};
 use crate::support::situations::{Situation, named};

@@ -3,8 +3,8 @@
 use std::process::Command;
 use std::time::Duration;
 
-use hatui_app::app::App;
 use hatui_action::sequence::rolling::by_hand::{RollingNodeState, RollingPhase};
+use hatui_app::app::App;
 use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use hatui_app::app::App;
-use hatui_app::session::effect::{Effect, NodeJob};
-use hatui_model::model::{Item, NodeName, PacemakerStatus, Primitive, Role};
 use hatui_app::session::ClusterEvent;
+use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_base::wire::{Exit, RunId};
+use hatui_model::model::{Item, NodeName, PacemakerStatus, Primitive, Role};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
 

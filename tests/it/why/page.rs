@@ -1,13 +1,13 @@
 //! The page and its keys, with prepared answers.
 
-use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::app::event::Event;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
 use hatui_app::app::{App, Subject};
 use hatui_app::session::ClusterEvent;
-use hatui_base::wire::{Exit, RunId};
+use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::text::Key;
+use hatui_base::wire::{Exit, RunId};
 
 use crate::support::situations::named;
 

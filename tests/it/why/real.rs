@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::{Command, Output};
 
+use hatui_action::forecast::why::answer::{FurtherEvidence, NodeAnswer, WhyAnswer, explain};
 use hatui_app::app::App;
+use hatui_app::session::{ClusterEvent, ClusterKind};
+use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::{Feed, ResourceId};
 use hatui_model::observe::read_preview;
-use hatui_base::wire::{NodeKey, Stamp};
-use hatui_action::forecast::why::answer::{FurtherEvidence, NodeAnswer, WhyAnswer, explain};
-use hatui_app::session::{ClusterKind, ClusterEvent};
 use hatui_test_harness::{TempFolder, case_count, random_cib, require_pacemaker_2_1_5};
 
 const NONCE: &str = "0123456789abcdef";

@@ -5,11 +5,15 @@
 
 use std::sync::Arc;
 
-use hatui_model::model::{Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, PacemakerStatus, PreviewOutput, Primitive, Relations, ResourceConfig, ResourceId, Role, Score, SimulatedStatus, Simulation, StartOrder, Text};
-use hatui_action::situation::Situation;
 use hatui_action::forecast::why::answer::{FurtherEvidence, explain};
 use hatui_action::forecast::why::cause::Reason;
+use hatui_action::situation::Situation;
 use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::{
+    Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, PacemakerStatus,
+    PreviewOutput, Primitive, Relations, ResourceConfig, ResourceId, Role, Score, SimulatedStatus, Simulation,
+    StartOrder, Text,
+};
 
 use crate::support::situations::named;
 

@@ -1,8 +1,8 @@
 //! The wizard of `hatui provision complete`, on the simulated cluster of the classic tutorial.
 
 use hatui::runtime::{Clock, EffectRunner, WizardEnding};
-use hatui_ui::wizard::{DEMO_SPEED, WizardPage};
 use hatui_app::text::Key;
+use hatui_ui::wizard::{DEMO_SPEED, WizardPage};
 
 use super::NOW;
 use super::demo::DemoSession;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use hatui::runtime::{Clock, EffectRunner, WizardEnding, scenario_from_spec};
+use hatui_app::text::Key;
 use hatui_provision::plan_erasing;
 use hatui_provision::spec::Spec;
-use hatui::runtime::{Clock, EffectRunner, WizardEnding, scenario_from_spec};
 use hatui_ui::wizard::event::WizardEvent;
 use hatui_ui::wizard::{DEMO_SPEED, Wizard, WizardPage};
-use hatui_app::text::Key;
 
 use super::{NOW, drawn, running_text};
 use crate::failover::with_check;

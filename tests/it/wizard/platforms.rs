@@ -4,14 +4,14 @@ use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
+use hatui_app::text::Key;
+use hatui_provision::Machine;
 use hatui_provision::first_login::{Handshake, ListFailure};
 use hatui_provision::platforms::ListedMachine;
-use hatui_provision::Machine;
 use hatui_provision::spec::Value;
+use hatui_test_harness::{TempFolder, require_command};
 use hatui_ui::wizard::WizardPage;
 use hatui_ui::wizard::event::{WizardEffect, WizardEvent};
-use hatui_app::text::Key;
-use hatui_test_harness::{TempFolder, require_command};
 
 use super::{ADDRESSES, NOW, Session, report, running_text};
 use crate::support::golden::assert_golden;

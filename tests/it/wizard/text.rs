@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use hatui::runtime::WizardEnding;
-use hatui_ui::wizard::WizardPage;
-use hatui_ui::wizard::event::WizardEvent;
 use hatui_app::text::Key;
 use hatui_test_harness::seeds;
+use hatui_ui::wizard::WizardPage;
+use hatui_ui::wizard::event::WizardEvent;
 use tokio::time::{Instant, timeout_at};
 
 use super::demo::DemoSession;

@@ -4,8 +4,8 @@
 use std::path::{Path, PathBuf};
 
 use hatui::runtime::WizardEnding;
-use hatui_ui::wizard::WizardPage;
 use hatui_app::text::Key;
+use hatui_ui::wizard::WizardPage;
 
 use super::demo::DemoSession;
 

@@ -7,8 +7,8 @@ use core::time::Duration;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
-use hatui_sim::{Fault, FaultTarget, Scenario, Sim};
 use hatui_base::wire::{Argv, Output, RunId, Stamp};
+use hatui_sim::{Fault, FaultTarget, Scenario, Sim};
 use hatui_test_harness::first_seed;
 use hatui_test_harness::random_cib::Rng;
 use jiff::Timestamp;

@@ -259,8 +259,7 @@ impl<'a> PlanDraft<'a> {
     ) {
         if let Some(step) = self.steps.last_mut() {
             let (description, cancel_leaves) = (description.into(), cancel_leaves.into());
-            step.wait =
-                Some(Wait { description: description, until, at_least: Duration::ZERO, at_most: WAIT, cancel_leaves });
+            step.wait = Some(Wait { description, until, at_least: Duration::ZERO, at_most: WAIT, cancel_leaves });
         }
     }
 

@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 
 use super::lease::Lease;
 use super::stack_state::{StackState, Unmet};
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId, Role, Text, VolumeCopy};
+use crate::model::{
+    ConnectionState, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId, Role,
+    Text, VolumeCopy,
+};
 use crate::situation::operands::ActionTarget;
 use crate::situation::{FoundResource, Situation};
 

@@ -50,8 +50,8 @@ pub use expect::{Expect, ExpectResult};
 pub use lease::Lease;
 pub use service_snapshot::OutagePhase;
 pub use stack_state::StackState;
-pub use stopwatch::{OutageTimeline, ServiceOutage, Stopwatch};
 pub(crate) use stopwatch::PhaseMark;
+pub use stopwatch::{OutageTimeline, ServiceOutage, Stopwatch};
 pub use verdict::{ActionVerdict, Outcome};
 
 pub use crate::steps::RunTag;

@@ -3,9 +3,12 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::model::tools::outage::stored::{STOP_MARK, StoredCopy, StoredState};
-use crate::model::{ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeName, NodeState, ResourceId, View, NodeConnection};
 use crate::model::tools::drbd::generations::Relation;
+use crate::model::tools::outage::stored::{STOP_MARK, StoredCopy, StoredState};
+use crate::model::{
+    ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
+    NodeState, ResourceId, View,
+};
 use crate::situation::Situation;
 use crate::situation::operands::list;
 use crate::wire::NodeKey;

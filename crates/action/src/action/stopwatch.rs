@@ -15,9 +15,9 @@ use core::time::Duration;
 
 pub use phases::{PhaseHints, PhaseLength, phase_lengths, stored_end, stored_phase_lengths};
 use timeline::FLAP_TIME;
+pub(crate) use timeline::PhaseMark;
 pub use timeline::ServiceInterruption;
 pub use timeline::{OutageTimeline, ServiceOutage};
-pub(crate) use timeline::PhaseMark;
 
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};

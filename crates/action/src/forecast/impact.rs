@@ -3,9 +3,9 @@
 use super::preview::change;
 use super::preview::losses::{fencing, is_healthy, lost_writes};
 use crate::forecast::settle::{Forecast, ForecastInputs};
+use crate::model::claim::{Claim, ClaimCondition};
 use crate::model::tools::outage::stored::STOP_OPTION;
 use crate::model::units::joined;
-use crate::model::claim::{Claim, ClaimCondition};
 use crate::model::{ChangeKind, Fix, ResourceId, Role, Text};
 use crate::situation::Situation;
 use crate::situation::change::{ConfigChange, PreviewStep};

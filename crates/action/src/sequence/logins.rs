@@ -4,7 +4,7 @@ use super::drill::plan::FaultPlan;
 use super::surprise::Surprise;
 use crate::forecast::whatif;
 use crate::model::units::joined;
-use crate::model::{Fix, NodeName, fix, shell, NodeConnection};
+use crate::model::{Fix, NodeConnection, NodeName, fix, shell};
 use crate::situation::Situation;
 
 /// What a preview says of the nodes whose login needs a prompt. Without a terminal, the run is refused.

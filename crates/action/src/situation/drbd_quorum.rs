@@ -9,7 +9,10 @@ use super::Situation;
 use super::operands::list;
 use super::remark::{Remark, RemarkLevel};
 use crate::model::tools::outage::stored::threshold;
-use crate::model::{DiskState, Fix, Item, NodeName, Primitive, ResourceId, Role, fix, own, quoted, CopyPair, ReplicaSet, ReplicaVolume, VolumeCopy};
+use crate::model::{
+    CopyPair, DiskState, Fix, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy, fix,
+    own, quoted,
+};
 
 /// How copies go away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

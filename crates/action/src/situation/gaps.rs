@@ -3,12 +3,15 @@
 use core::fmt;
 use std::collections::BTreeSet;
 
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::cluster::votes::QdeviceFault;
+use crate::model::phrases::NOT_CHECKED;
 use crate::model::tools::copies::{CopySet, DataCopy};
 use crate::model::units::joined;
-use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
-use crate::model::phrases::NOT_CHECKED;
-use crate::model::{ConnectionState, DiskState, Failovers, Failure, Feed, Fix, HANDLER_PREFIX, LinkState, NodeName, NodeState, ObstacleKind, PacemakerStatus, ResourceId, Rule, Takeover, Text, fix, shell, states, NodeConnection, ReplicaSet};
+use crate::model::{
+    ConnectionState, DiskState, Failovers, Failure, Feed, Fix, HANDLER_PREFIX, LinkState, NodeConnection, NodeName,
+    NodeState, ObstacleKind, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, fix, shell, states,
+};
 use crate::situation::{Situation, progress_suffix};
 
 states! {

@@ -30,6 +30,6 @@ mod scheduler;
 
 pub use command::native;
 pub use headline::{Detail, WorstFirst};
-pub(crate) use moment::{FoundResource, progress_suffix};
 pub use moment::Situation;
-pub use operands::{ActionTarget, DrbdTask, FenceAction, Switch, StackTask, ResyncAtStop};
+pub(crate) use moment::{FoundResource, progress_suffix};
+pub use operands::{ActionTarget, DrbdTask, FenceAction, ResyncAtStop, StackTask, Switch};

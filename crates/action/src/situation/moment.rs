@@ -3,7 +3,11 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::{Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member, NodeName, NodeState, PacemakerStatus, Primitive, Relations, ResourceId, Role, Score, Text, View, placements_of, ReplicaSet, Resync, VolumeCopy};
+use crate::model::{
+    Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
+    NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Score, Text,
+    View, VolumeCopy, placements_of,
+};
 use crate::wire::{NodeKey, Stamp, Stepwise};
 
 /// The cluster at a moment.

@@ -2,9 +2,9 @@
 
 use core::fmt;
 
+use crate::model::cluster::findings::Severity;
 use crate::model::tools::outage::stored::ForecastQuestion;
 use crate::model::{Finding, Fix, NodeName, Rule, Text, states};
-use crate::model::cluster::findings::Severity;
 
 states! {
     /// The level of a remark.

@@ -10,7 +10,6 @@ use crate::model::Text;
 use crate::session::{ClusterEvent, ClusterSummary};
 use crate::text::Key;
 
-
 /// An event: a key, a change of the terminal, or an event of the session.
 #[derive(Debug, Clone)]
 pub enum Event {

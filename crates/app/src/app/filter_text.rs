@@ -2,7 +2,9 @@
 
 use super::Subject;
 use crate::model::tools::pacemaker::tree::Branch;
-use crate::model::{Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeName, Role, NodeConnection};
+use crate::model::{
+    Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Role,
+};
 use crate::text::copy_lines;
 
 fn names<'a>(nodes: impl IntoIterator<Item = &'a NodeName>) -> String {

@@ -3,7 +3,7 @@
 use super::acts::Act;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
-use super::screen::{Overlay, KeyTarget};
+use super::screen::{KeyTarget, Overlay};
 use super::{App, Subject};
 use crate::model::NodeState;
 use crate::session::effect::Effect;

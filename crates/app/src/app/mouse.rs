@@ -1,8 +1,8 @@
 //! The mouse: a click focuses and selects, the wheel scrolls.
 
-use super::event::{Hit, Mouse};
-use super::screen::{Overlay, KeyTarget};
 use super::App;
+use super::event::{Hit, Mouse};
+use super::screen::{KeyTarget, Overlay};
 use crate::session::QueryKind;
 use crate::text::Key;
 

@@ -1,6 +1,6 @@
 //! Between a session and its screen: the screen states what it shows, and follows the news.
 
-use super::screen::{Overlay, KeyTarget};
+use super::screen::{KeyTarget, Overlay};
 use super::{App, Subject};
 use crate::session::context::SessionNews;
 use crate::session::queries::ShownAnswer;

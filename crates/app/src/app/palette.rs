@@ -7,7 +7,7 @@ use super::command::{Command, HelpGroup, KeyPage};
 use super::navigate::delta;
 use super::screen::Overlay;
 use super::{App, Pane, Row, Subject, shown_by};
-use crate::model::{NodeName, ResourceId, NodeConnection};
+use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::sequence::drill::DrillFault;
 use crate::sequence::rolling::order::PatchOrder;
 use crate::session::effect::Effect;

@@ -3,7 +3,9 @@
 use super::folding::Folding;
 use crate::model::tools::copies::CopySet;
 use crate::model::tools::pacemaker::tree::{Branch, ResourcePath};
-use crate::model::{Attention, Cluster, DrbdName, FindingKey, Item, NodeName, Rule, ClusterState, LinkRow, ReplicaSet, ReplicaVolume};
+use crate::model::{
+    Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, ReplicaSet, ReplicaVolume, Rule,
+};
 
 /// A pane of the overview.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

@@ -1,11 +1,11 @@
 //! The one way into a screen: an event in, effects out.
 
 use super::command::remedy_key;
-use crate::session::effect::Effect;
 use super::event::Event;
-use super::screen::{Overlay, KeyTarget};
+use super::screen::{KeyTarget, Overlay};
 use super::{App, Subject};
 use crate::model::{FixReader, WatchCondition};
+use crate::session::effect::Effect;
 use crate::session::{ClusterEvent, Recipient, Session};
 use crate::wire::Stamp;
 

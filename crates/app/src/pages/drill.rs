@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use super::action::exact_span;
 use crate::action::phase_lengths;
+use crate::model::claim::ClaimWord;
 use crate::model::tools::copies::{CopyLoss, CopyRole, DataCopy};
 use crate::model::units::{capitalized, count, format_seconds, joined, span};
-use crate::model::claim::ClaimWord;
 use crate::sequence::drill::client::{ClientTarget, ServiceClient};
 use crate::sequence::drill::engine::{DrillOutcome, HEALTH_TIMEOUT};
 use crate::sequence::drill::guards::promoted_on;

@@ -11,8 +11,8 @@ use crate::forecast::whatif::timing::{ExpectedPhase, FailoverTime};
 use crate::forecast::whatif::{
     Answer, AnswerClaims, AnswerReason, Matrix, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
-use crate::model::units::count;
 use crate::model::claim::{Claim, ClaimKind, ClaimWord, REBOOT_TITLE};
+use crate::model::units::count;
 use crate::model::{NodeName, units};
 use crate::session::{Query, QueryKind, Session};
 use crate::text::clock::span;

@@ -1,8 +1,8 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
 use crate::forecast::returns::AnnouncedInterruption;
-use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::claim::ClaimWord;
+use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::{Cluster, NodeName, NodeState};
 use crate::sequence::drill::client::ClientTarget;
 use crate::sequence::rolling::client::ClientAim;
@@ -13,9 +13,9 @@ use crate::sequence::rolling::state::RunCourse;
 use crate::sequence::rolling::steps::PatchStep;
 use crate::sequence::surprise::Surprise;
 use crate::session::Session;
+use crate::situation::Switch;
 use crate::situation::gaps::NotWhole;
 use crate::situation::remark::RemarkLevel;
-use crate::situation::Switch;
 use crate::text::{Line, Page, PageBuilder, Tone, columns, padded};
 use crate::wire::Stamp;
 

@@ -9,7 +9,7 @@ use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, PacemakerStatus, Text, View, WatchCondition,
     cluster_mismatch,
 };
-use crate::observe::{FeedDecoder, RawOutput, Decoded};
+use crate::observe::{Decoded, FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey, Stamp};
 
 /// From this many resource instances on, one node per partition sends documents and the others send headers.

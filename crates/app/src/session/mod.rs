@@ -40,9 +40,9 @@ pub use client::WantedClient;
 use effect::CommandLine;
 pub use event::ClusterEvent;
 pub use intake::Recipient;
-pub use queries::{CheckScope, CopiesQuery, Explanation, Logs, QueryKind};
 use queries::Queries;
 pub(crate) use queries::Query;
+pub use queries::{CheckScope, CopiesQuery, Explanation, Logs, QueryKind};
 pub use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
 use crate::model::cluster::findings::FindingPattern;

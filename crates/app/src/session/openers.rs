@@ -7,7 +7,7 @@ use super::context::SessionContext;
 use super::effect::NodeJob;
 use super::runs::CommandResult;
 use crate::model::tools::drbd::openers::Openers;
-use crate::model::{NodeName, PacemakerStatus, Text, ReplicaSet};
+use crate::model::{NodeName, PacemakerStatus, ReplicaSet, Text};
 use crate::observe::openers;
 use crate::wire::{RunId, Stamp};
 

@@ -8,8 +8,8 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use super::fit::{BlockStart, FittedPage, Importance, RankedRow, TerminalSize, fit};
 use super::{Line, Tone};
-use crate::model::{Text, is_plain};
 use crate::model::phrases::FIX;
+use crate::model::{Text, is_plain};
 
 /// The width of the labels of fields.
 const LABEL_WIDTH: usize = 15;

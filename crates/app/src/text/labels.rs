@@ -4,10 +4,13 @@ use std::collections::BTreeSet;
 
 use super::Tone;
 use super::clock::{span, time};
-use crate::model::units::format_seconds;
-use crate::model::{ConnectionState, DiskState, DrbdRole, Feed, Freshness, LeftoverKind, LinkState, NodeName, NodeState, Replication, Role, Score, Verdict, View, Equality, ReplicaSet, VolumeCopy, NodeConnection};
-use crate::model::tools::logs::LogLevel;
 use crate::model::cluster::findings::Severity;
+use crate::model::tools::logs::LogLevel;
+use crate::model::units::format_seconds;
+use crate::model::{
+    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection, NodeName,
+    NodeState, ReplicaSet, Replication, Role, Score, Verdict, View, VolumeCopy,
+};
 use crate::wire::Stamp;
 
 /// `yes`, `no` or `unknown`.

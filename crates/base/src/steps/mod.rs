@@ -11,8 +11,8 @@ use core::time::Duration;
 
 pub use cancel::Cancel;
 pub use journal::JournalRecord;
-pub use run::{GRACE, LOST, NEWS, Run, StepStage};
 use run::UnsureCause;
+pub use run::{GRACE, LOST, NEWS, Run, StepStage};
 
 use crate::wire::{Exit, NodeKey, Stamp};
 

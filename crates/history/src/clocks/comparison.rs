@@ -10,9 +10,9 @@ use super::node_clock::{NodeClock, OpenJump, SYNC_DELAY};
 use super::stretches::{self, ClockReading, locate};
 use super::{DatedLog, DatedLogs, SECOND, TOLERANCE, corrected, difference};
 use crate::doubts::{DoubtReason, RecordDoubt};
+use crate::model::NodeName;
 use crate::period::moment;
 use crate::records::{NodeRecords, Records};
-use crate::model::NodeName;
 
 /// Each zone is a multiple of this away from UTC.
 const QUARTER_HOUR: i64 = 900 * SECOND;

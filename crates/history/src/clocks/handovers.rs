@@ -2,10 +2,10 @@
 
 use core::time::Duration;
 
+use crate::model::ServiceShape;
 use crate::occurrence::{AgentCall, CallResult, CallTask, Occurrence};
 use crate::timeline::Timeline;
 use crate::uptime::PastService;
-use crate::model::ServiceShape;
 
 /// What is left between two corrected clocks if their logs have whole seconds.
 const RESOLUTION: Duration = Duration::from_secs(1);

@@ -12,10 +12,10 @@ use super::summer_time::RepeatedHour;
 use super::{CutLine, DatedLog, SECOND, difference};
 use crate::calendar::{Anchors, DAY, add_anchor, exact, local_time};
 use crate::logs::{DatedLine, RecordedLog};
+use crate::model::NodeName;
 use crate::occurrence::RecordName;
 use crate::period::stamp;
 use crate::records::{NodeRecords, Records};
-use crate::model::NodeName;
 use crate::wire::Stamp;
 
 /// How many days a line can be newer than the next one, as in rotated files that were joined in the wrong order.

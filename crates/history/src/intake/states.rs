@@ -8,11 +8,11 @@ use hatui_parsers::history::{input, take_time};
 use super::hosts::node_of_folder;
 use super::{FileOrigin, Unusable};
 use crate::calendar::{DAY, approximate};
-use crate::occurrence::RecordName;
-use crate::{Records, SavedCib};
 use crate::model::units::joined;
 use crate::model::{NodeName, Text};
+use crate::occurrence::RecordName;
 use crate::wire::Stamp;
+use crate::{Records, SavedCib};
 
 #[derive(Debug)]
 pub(super) struct ConfigurationFile {

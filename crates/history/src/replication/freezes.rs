@@ -140,11 +140,7 @@ impl Freeze {
     }
 
     /// The time without writes of each service, up to one of these downtimes: no time counts twice.
-    pub(crate) fn interruptions(
-        &self,
-        timeline: &Timeline,
-        downtimes: &[ServiceDowntime],
-    ) -> Vec<ServiceDowntime> {
+    pub(crate) fn interruptions(&self, timeline: &Timeline, downtimes: &[ServiceDowntime]) -> Vec<ServiceDowntime> {
         let node = &self.began.source.node;
         let began = self.beginning(timeline);
         let ended = self.end(timeline);

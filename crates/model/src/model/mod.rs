@@ -65,21 +65,33 @@ pub use reports::view::{Stamped, View};
 pub use state::traffic::{TRAFFIC_STEP, Traffic};
 pub use tools::corosync::{Latencies, Latency, Link, LinkState, QuorumStatus, ReachableLink, ReachablePeers, Voter};
 pub use tools::drbd::options::{DrbdOption, DrbdSetting, DrbdSettings};
-pub use tools::drbd::replication::{ConnectionState, DiskState, DrbdPolicies, DrbdResource, DrbdRole, DrbdStatus, DrbdVolume, Peer, PeerVolume, Replication};
+pub use tools::drbd::replication::{
+    ConnectionState, DiskState, DrbdPolicies, DrbdResource, DrbdRole, DrbdStatus, DrbdVolume, Peer, PeerVolume,
+    Replication,
+};
 pub use tools::drbd::split::{Choice, CopyReport, LogicalVolume, Loss, NewFile, VolumeUse, proposal};
 pub use tools::fencing::fence_setup::{FenceDevice, FenceLevel, FenceSetup, is_nonzero};
 pub(crate) use tools::logs::NodeLog;
-pub use tools::pacemaker::config::{BAN_PREFIX, Colocation, HANDLER_PREFIX, LEASE_LIFETIME, LEASE_PREFIX, LeftoverKind, Location, Relations, Score, StartOrder, TEMPORARY_STOP};
+pub use tools::pacemaker::config::{
+    BAN_PREFIX, Colocation, HANDLER_PREFIX, LEASE_LIFETIME, LEASE_PREFIX, LeftoverKind, Location, Relations, Score,
+    StartOrder, TEMPORARY_STOP,
+};
 pub(crate) use tools::pacemaker::config::{ClusterOption, NodeAttribute};
 pub use tools::pacemaker::member::{Health, Member, NodeKind, NodeState};
 pub use tools::pacemaker::resource::{Bundle, BundleReplica, CloneSet, Group, Item, Primitive, Role};
-pub use tools::pacemaker::simulation::{Change, ChangeKind, NodeScore, Placement, PreviewOutput, ResourceConfig, SimulatedStatus, SimulatedStep, Simulation, Skeleton, placements_of};
+pub use tools::pacemaker::simulation::{
+    Change, ChangeKind, NodeScore, Placement, PreviewOutput, ResourceConfig, SimulatedStatus, SimulatedStep,
+    Simulation, Skeleton, placements_of,
+};
 pub(crate) use tools::pacemaker::simulation::{DEFAULT_TIMEOUT, RecurringMonitor};
-pub use tools::pacemaker::status::{Ban, ClusterOptions, CompletedOperation, Dc, FailCount, Failure, FenceEvent, FenceStatus, LastChange, PacemakerStatus, Task, UNFENCE};
 pub(crate) use tools::pacemaker::status::RunningOperation;
+pub use tools::pacemaker::status::{
+    Ban, ClusterOptions, CompletedOperation, Dc, FailCount, Failure, FenceEvent, FenceStatus, LastChange,
+    PacemakerStatus, Task, UNFENCE,
+};
+pub(crate) use values::bounds;
 pub use values::ids::{CibVersion, Count, DrbdName, NodeId, NodeName, ResourceId, RingId};
 pub use values::text::Text;
-pub(crate) use values::bounds;
 pub use values::units;
 
 pub use cluster::attention::Attention;
@@ -91,6 +103,9 @@ pub use cluster::readiness::{
     Configuration, FailoverObstacle, Failovers, FencePair, NextPlace, ObstacleKind, Takeover, Takeovers, UnusableTool,
 };
 pub use cluster::resource_index::{Prerequisites, ResourceIndex};
+pub use state::copies::PromotionRisk;
+pub use state::replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};
+pub use state::{ClusterState, LinkRow, NodeConnection, NodeRow, Partition};
 pub(crate) use tools::outage::planned_stop::LastCib;
 pub use tools::pacemaker::options::{old_option_name, option_name_in_force, option_names};
 pub(crate) use tools::pacemaker::placement_rules::TicketRule;
@@ -108,11 +123,8 @@ pub use tools::pacemaker::transition::TransitionGraph;
 pub use values::fixes::Fix;
 pub use values::fixes::Remedy;
 pub use values::fixes::{FixReader, argv, fix, own, shell};
-pub use values::state_macros::states;
-pub use values::version::Version;
 pub use values::fixes::{command, quoted, shell_line};
+pub use values::state_macros::states;
 pub use values::text::is_plain;
+pub use values::version::Version;
 pub use values::{claim, phrases};
-pub use state::{ClusterState, LinkRow, NodeConnection, NodeRow, Partition};
-pub use state::copies::PromotionRisk;
-pub use state::replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};

@@ -6,8 +6,8 @@ use hatui_parsers::{cib, crm_mon, why};
 
 use super::{pacemaker, read_cib_piece};
 use crate::model::tools::cib::{CibElement, SetKind};
-use crate::model::{CibVersion, PacemakerStatus, ResourceId, Text};
 use crate::model::tools::logs::Parameters;
+use crate::model::{CibVersion, PacemakerStatus, ResourceId, Text};
 
 /// The version of the CIB in the output of `cibadmin -Q -n`; `None`: there is none.
 pub fn read_revision(output: &[u8]) -> Option<CibVersion> {

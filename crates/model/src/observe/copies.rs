@@ -8,8 +8,8 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use super::drbd;
 use super::policies::policies;
 use super::sources::{program, tool_path};
-use crate::model::{CopyReport, DrbdName, DrbdResource, DrbdStatus, LogicalVolume, Text, VolumeUse};
 use crate::model::tools::drbd::generations::Generations;
+use crate::model::{CopyReport, DrbdName, DrbdResource, DrbdStatus, LogicalVolume, Text, VolumeUse};
 use crate::wire::{Argv, Stamp};
 
 /// The timeout for reading the copies on a node.

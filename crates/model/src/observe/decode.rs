@@ -11,9 +11,11 @@ use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemak
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::reports::answers::{self, AnsweredQuery};
 use crate::model::reports::machine::MachineUpdate;
-use crate::model::reports::observation::{Observation, Observed, TotemTimers, DrbdMode, Identity, KernelMismatch};
+use crate::model::reports::observation::{DrbdMode, Identity, KernelMismatch, Observation, Observed, TotemTimers};
 use crate::model::reports::values::ToolValue;
-use crate::model::{CibVersion, ConnectionError, ConnectionErrorKind, DrbdStatus, Feed, LastCib, NodeId, NodeName, Text};
+use crate::model::{
+    CibVersion, ConnectionError, ConnectionErrorKind, DrbdStatus, Feed, LastCib, NodeId, NodeName, Text,
+};
 use crate::secrets::{cleaned_status, errors_without_secrets, redact};
 use crate::wire::{NodeKey, Stamp};
 

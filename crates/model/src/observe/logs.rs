@@ -9,8 +9,8 @@ use hatui_parsers::log::{self, Entry, When};
 
 use super::sources::{program, tool_path};
 use crate::model::cluster::fencing::attempts::DeviceAttempt;
-use crate::model::{Cluster, NodeLog, NodeName, ResourceId, Text};
 use crate::model::tools::logs::{LogLevel, LogLine};
+use crate::model::{Cluster, NodeLog, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp, civil};
 
 /// The timeout for reading the logs on a node.

@@ -55,7 +55,7 @@ pub mod values;
 pub use answers::{read_parameters, read_revision, read_why};
 pub use cib::{read_cib, read_cib_piece};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
-pub use decode::{FeedDecoder, RawOutput, Decoded};
+pub use decode::{Decoded, FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;
 pub use errors::{connection_error, read_permission_hint, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;

@@ -7,8 +7,13 @@ use hatui_parsers::{cib, crm_mon};
 
 use super::migration::with_migrations;
 use super::secrecy::shown_value;
-use crate::model::{Ban, Bundle, BundleReplica, CibVersion, CloneSet, ClusterOptions, CompletedOperation, ConnectionError, ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Member, NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive, ResourceId, Role, RunningOperation, Task, Text};
 use crate::model::reports::observation::CibHeader;
+use crate::model::{
+    Ban, Bundle, BundleReplica, CibVersion, CloneSet, ClusterOptions, CompletedOperation, ConnectionError,
+    ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Member,
+    NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive, ResourceId, Role, RunningOperation, Task,
+    Text,
+};
 
 type RawText<'a> = hatui_parsers::xml::Text<'a>;
 

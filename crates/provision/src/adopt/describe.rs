@@ -3,17 +3,17 @@
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::draft::{Draft, FencingDraft, NodeDraft, ServiceDraft, VolumeDraft};
 use crate::input::is_secret;
+use crate::inventory::CorosyncConf;
 use crate::model::tools::cib::{CibDocument, CibElement, SetKind};
 use crate::model::tools::known_agents::{KnownAgent, KnownFenceAgent};
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::observe::{fence_setup, read_cib};
-use crate::draft::{Draft, ServiceDraft, FencingDraft, NodeDraft, VolumeDraft};
-use crate::inventory::CorosyncConf;
 use crate::spec::Spec;
-use crate::{CorosyncDraft, Facts, FenceDraft, Machine, Probe, SbdDraft};
 use crate::wire::without_domain;
+use crate::{CorosyncDraft, Facts, FenceDraft, Machine, Probe, SbdDraft};
 
 /// What stands for a value that the file must not have. It matches any value of the cluster.
 pub(crate) const HIDDEN: &str = "(hidden)";
@@ -220,11 +220,7 @@ fn address(machines: &[&Machine], primitive: CibElement<'_>) -> Option<String> {
 }
 
 /// The devices that fence a node, in their order and each with its level. That of SBD is described by `[sbd]`.
-pub(crate) fn devices_of<'c>(
-    cib: CibElement<'c>,
-    setup: &FenceSetup,
-    node: &str,
-) -> Vec<(u8, CibElement<'c>)> {
+pub(crate) fn devices_of<'c>(cib: CibElement<'c>, setup: &FenceSetup, node: &str) -> Vec<(u8, CibElement<'c>)> {
     let levels = setup.fence_methods(&NodeName::new(node)).into_iter().zip(1..=9);
     let all = levels.flat_map(|((level, devices), position)| {
         devices.into_iter().map(move |device| (level.unwrap_or(position), device))

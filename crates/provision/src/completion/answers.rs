@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::Part;
+use crate::draft::fields::{FENCING, PARAMETERS};
+use crate::draft::{Draft, FencingDraft, ServiceDraft, is_reference, parameters};
 use crate::format::ANSWERS_FILE;
 use crate::input::{self, FileKey, FileValue, ReadError, is_secret, quoted};
-use crate::draft::fields::{FENCING, PARAMETERS};
-use crate::draft::{Draft, ServiceDraft, is_reference, parameters, FencingDraft};
 use crate::platforms::TYPED_PASSWORD;
 use crate::spec::SpecError;
 

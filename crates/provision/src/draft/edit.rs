@@ -65,7 +65,7 @@ fn update_item(item: &mut Item, old: Option<&Value>, new: &Value) -> Option<()> 
 mod tests {
     use super::*;
     use crate::EXAMPLE;
-use crate::draft::FencingDraft;
+    use crate::draft::FencingDraft;
 
     #[test]
     fn only_changed_values_differ() {

@@ -5,8 +5,8 @@ use hatui_parsers::frame::Frame;
 use super::read::{flag, line, payload, text};
 use super::{MachineDetails, PathContent};
 use crate::input::value;
-use crate::model::tools::chain::known_data_directory;
 use crate::kinds::{self, settings::NeededSetting};
+use crate::model::tools::chain::known_data_directory;
 use crate::spec::Spec;
 
 /// A directory in which a service keeps data, or will.

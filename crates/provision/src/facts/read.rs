@@ -16,9 +16,9 @@ use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
 use crate::model::Version;
 use crate::observe::node_program;
-use crate::spec::{Service, Spec, Net};
-use crate::{Medium, kinds, os, pool, signature};
+use crate::spec::{Net, Service, Spec};
 use crate::wire::{Argv, Stamp};
+use crate::{Medium, kinds, os, pool, signature};
 
 /// The program on a machine.
 const PROGRAM: &str = concat!(

@@ -4,11 +4,11 @@
 
 use core::time::Duration;
 
-use crate::observe::node_program;
 use crate::kinds::{self, Kind};
+use crate::observe::node_program;
 use crate::spec::{Spec, Volume};
-use crate::{Facts, MachineId, Step};
 use crate::wire::{Argv, Stamp};
+use crate::{Facts, MachineId, Step};
 
 /// The longest time without an answer after which a service counts as usable.
 const MAX_SILENCE: Duration = Duration::from_secs(10);

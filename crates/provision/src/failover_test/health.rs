@@ -1,14 +1,14 @@
 //! Whether the cluster is healthy, and where its service runs.
 
-use crate::model::{NodeName, Primitive, ResourceId, ReplicaSet};
 use crate::model::cluster::findings::Severity;
+use crate::model::{NodeName, Primitive, ReplicaSet, ResourceId};
 use crate::observe::read_cib;
-use crate::spec::{Spec, Volume};
-use crate::{Facts, Probe};
 use crate::sequence::drill::engine::DrillWait;
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, SlowAnswer, WholeCluster};
+use crate::spec::{Spec, Volume};
+use crate::{Facts, Probe};
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
     situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)

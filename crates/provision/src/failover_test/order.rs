@@ -1,8 +1,8 @@
 //! What the failover test asks of its caller.
 
 use super::client::ClientOrder;
-use crate::action::intent::Intent;
 use crate::Step;
+use crate::action::intent::Intent;
 
 /// An order of the failover test.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::client::Client;
 use super::order::TestOrder;
 use super::parts::TestCase;
-use super::{FailoverTest, PassedTest, RunningTest, DrillOutcome, health, steps};
+use super::{DrillOutcome, FailoverTest, PassedTest, RunningTest, health, steps};
 use crate::action::Stopwatch;
 use crate::model::ResourceId;
 use crate::model::tools::fencing::evidence::{Refutation, Sighting};

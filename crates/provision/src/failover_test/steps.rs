@@ -6,12 +6,12 @@ use crate::Machine;
 use crate::inventory::Inventory;
 use crate::plan::service::card;
 use crate::plan::{fencing, machines};
-use crate::spec::{Spec, Volume};
-use crate::{Facts, Input, Job, MachineId, Step};
 use crate::sequence::drill::cut::{CutPort, CutTraffic};
 use crate::sequence::drill::evidence::EvidenceWrite;
 use crate::sequence::drill::records::{record_file, writer};
+use crate::spec::{Spec, Volume};
 use crate::wire::Argv;
+use crate::{Facts, Input, Job, MachineId, Step};
 
 /// How long the links are cut, in seconds. It is longer than both nodes need to notice it and to fence each other.
 pub(super) const CUT_SECONDS: u64 = 120;

@@ -1,7 +1,7 @@
 //! The states of a DRBD copy, as the types of the model.
 
-use crate::model::{ConnectionState, DiskState};
 use crate::DrbdCopy;
+use crate::model::{ConnectionState, DiskState};
 
 impl DrbdCopy {
     /// The state of its disk; `None`: it is down.

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::format::NODE_RECORD;
 use crate::Machine;
+use crate::format::NODE_RECORD;
 
 /// The path of the record.
 pub(crate) const RECORD: &str = "/etc/hatui/cluster.json";

@@ -6,8 +6,8 @@
 use core::net::IpAddr;
 
 use super::{Kind, KindPrograms, Obstacle, ServiceFile, Site, assertion, drop_in};
-use crate::model::units::joined;
 use crate::Machine;
+use crate::model::units::joined;
 use crate::os::Os;
 
 /// The unit for Pacemaker. That of the server is inactive while it waits for its helpers, and Pacemaker 3.0.0 takes that for a

@@ -2,8 +2,8 @@
 
 use super::{Need, Os, install_hint, own_package};
 use crate::model::tools::known_agents::{FenceTool, FenceTraits, KnownAgent};
-use crate::{Module, ModuleSource};
 use crate::wire::Argv;
+use crate::{Module, ModuleSource};
 
 /// The name of the kernel module among the parts.
 pub(crate) const MODULE: &str = "drbd.ko";

@@ -10,11 +10,11 @@ pub(super) mod setup;
 use std::collections::BTreeSet;
 
 use super::{Level, Planner, Section, checks, survival};
+use crate::adopt::configured;
+use crate::inventory::Cib;
 use crate::model::tools::cib::CibElement;
 use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::observe::fence_setup;
-use crate::adopt::configured;
-use crate::inventory::Cib;
 use crate::spec::Spec;
 use crate::{adoption_obstacle, describe_cluster};
 

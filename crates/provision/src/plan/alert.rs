@@ -1,8 +1,8 @@
 //! The program of the owner that Pacemaker calls for each fencing. DRBD calls it for a split brain, by the resource file.
 
 use super::{Level, Planner, cib};
-use crate::model::tools::cib::CibXml;
 use crate::facts::PathContent;
+use crate::model::tools::cib::CibXml;
 
 pub(super) fn steps(planner: &mut Planner<'_>) {
     let program = planner.spec.failover.alert.as_ref();

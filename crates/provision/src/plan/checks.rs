@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use super::{Level, Planner, Section, fencing, machines, prerequisites};
 use crate::inventory::MachineInventory;
 use crate::os::{self, Os};
-use crate::{Machine, Probe};
 use crate::spec::Node;
+use crate::{Machine, Probe};
 
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
 const MAX_CLOCK_OFFSET: Duration = Duration::from_millis(100);

@@ -10,8 +10,8 @@ use crate::model::HANDLER_PREFIX;
 use crate::model::tools::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
 use crate::model::tools::known_agents::KnownAgent;
 use crate::observe::read_cib;
-use crate::{Input, Job, MachineId};
 use crate::wire::Argv;
+use crate::{Input, Job, MachineId};
 
 /// How the id of the set ends that stops a resource before its deletion.
 const STOP_SET: &str = ".before-deletion";

@@ -5,9 +5,9 @@ use core::time::Duration;
 use super::{Planner, cib, corosync_conf, fencing, qdevice, restart, sbd};
 use crate::inventory::COROSYNC_CONF;
 use crate::inventory::is_default_cluster;
-use crate::{Job, Machine, MachineId};
 use crate::spec::Node;
 use crate::wire::Argv;
+use crate::{Job, Machine, MachineId};
 
 pub(super) const AUTHKEY: &str = "/etc/corosync/authkey";
 

@@ -29,10 +29,10 @@ pub(crate) use corosync::is_stopped_midway;
 use review::BarredPart;
 
 use super::{Level, Phase, Planner, Request, Section, adopted, remove};
+use crate::completion::Part;
 use crate::model::NodeName;
 use crate::model::cluster::findings::setup::ClusterSetup;
 use crate::model::tools::cib::{CibDocument, CibElement};
-use crate::completion::Part;
 use crate::os::{Need, parts};
 use crate::spec::Spec;
 use crate::{Apply, Facts, Job, MachineId};

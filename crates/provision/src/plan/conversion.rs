@@ -1,8 +1,8 @@
 //! The conversion of metadata from DRBD 8.4 to 9. It loses the bitmap, so the copies must be equal, and that is checked twice.
 
 use super::{Level, Planner, module};
-use crate::model::tools::drbd::generations::{Generations, Relation, compare};
 use crate::facts::CopyMetadata;
+use crate::model::tools::drbd::generations::{Generations, Relation, compare};
 use crate::spec::Volume;
 use crate::{Input, Job, MachineId};
 

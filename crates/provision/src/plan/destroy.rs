@@ -3,8 +3,8 @@
 use super::files::marker_path;
 use super::{Level, Phase, Planner, cluster, identity, machines, qdevice, restart, sbd};
 use crate::inventory::{MachineInventory, NodeRecord, RECORD, RecordedDisk};
-use crate::{Disk, ExpectedDisk, Input, Job, MachineId, Module, ModuleSource, Probe, os};
 use crate::wire::Argv;
+use crate::{Disk, ExpectedDisk, Input, Job, MachineId, Module, ModuleSource, Probe, os};
 
 /// The steps that remove a cluster. `delete`: the volumes whose data is deleted too.
 pub(super) fn steps(planner: &mut Planner<'_>, delete: &[String]) {

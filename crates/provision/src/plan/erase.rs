@@ -2,8 +2,8 @@
 
 use super::{Level, Planner, Section};
 use crate::inventory::MachineInventory;
-use crate::{Disk, Erasure, ExpectedDisk, Job, MachineId};
 use crate::wire::Argv;
+use crate::{Disk, Erasure, ExpectedDisk, Job, MachineId};
 
 /// Plans with the permitted disks as blank or imported ones. If the plan is refused, it names the other permissions.
 pub(super) fn with_permissions(planner: &mut Planner<'_>, steps: impl FnOnce(&mut Planner<'_>)) {

@@ -19,9 +19,9 @@ use crate::model::tools::known_agents::{FenceTraits, KnownFenceAgent};
 use crate::model::{FenceLevel, Version, option_names};
 use crate::observe::read_cib;
 use crate::observe::setup::limits::fencing_timeout;
-use crate::spec::{Spec, Agent, Node, Secret, Value};
-use crate::{Facts, Input, Job, Machine, MachineId, Probe, Sbd};
+use crate::spec::{Agent, Node, Secret, Spec, Value};
 use crate::wire::Argv;
+use crate::{Facts, Input, Job, Machine, MachineId, Probe, Sbd};
 
 /// The key for the libvirt hosts.
 pub(super) const KEY: &str = FENCE_KEY;

@@ -8,13 +8,13 @@ use crate::action::full_stop::{Daemon, StopStep};
 use crate::forecast::impact::{Impact, full_stop};
 use crate::forecast::preview::{Owner, PreviewStep};
 use crate::forecast::settle::NODE_UP;
+use crate::inventory::Inventory;
 use crate::model::claim::ClaimWord;
 use crate::model::phrases::NOT_FORECAST;
 use crate::model::{NodeName, ResourceId};
-use crate::inventory::Inventory;
 use crate::spec::Spec;
-use crate::{Facts, Input, Job, Probe, without_plain_secrets};
 use crate::wire::Argv;
+use crate::{Facts, Input, Job, Probe, without_plain_secrets};
 
 /// Whether a plan has all steps of its run.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use super::Planner;
 use super::disks::{choose, gib};
 use super::resource_file::device;
 use crate::spec::Volume;
-use crate::{Filesystem, Job, MachineId};
 use crate::wire::Argv;
+use crate::{Filesystem, Job, MachineId};
 
 /// Succeeds if a device has at least this size. `drbdadm resize` ends before the other nodes have answered.
 const HAS_GROWN: &str = r#"test "$(blockdev --getsize64 "$1")" -ge "$2""#;

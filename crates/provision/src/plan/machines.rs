@@ -31,9 +31,9 @@ pub(super) use set_aside::delete_set_aside;
 use super::{Level, Planner, Section, identity};
 use crate::facts::DomainDetails;
 use crate::os::Os;
-use crate::spec::{Spec, Volume, Net, Node};
-use crate::{Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Unit, pool};
+use crate::spec::{Net, Node, Spec, Volume};
 use crate::wire::Argv;
+use crate::{Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Unit, pool};
 
 /// The machine of a node on its host.
 struct Guest<'a> {

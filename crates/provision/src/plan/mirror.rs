@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Level, Planner};
 use crate::facts::{AptSource, MirrorAnswer};
 use crate::spec::Spec;
-use crate::{Input, Job, Machine, MachineId, Medium};
 use crate::wire::Argv;
+use crate::{Input, Job, Machine, MachineId, Medium};
 
 /// Where Ubuntu keeps the releases that have ended.
 const ARCHIVE: &str = "http://old-releases.ubuntu.com/ubuntu";

@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 
 use super::{Planner, Step};
 use crate::spec::Spec;
-use crate::{Input, Job, Machine, MachineId, Module, ModuleSource, os};
 use crate::wire::Argv;
+use crate::{Input, Job, Machine, MachineId, Module, ModuleSource, os};
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
 

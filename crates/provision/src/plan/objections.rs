@@ -2,7 +2,7 @@
 
 use super::{Level, Planner, Section, machines};
 use crate::inventory::Inventory;
-use crate::spec::{Objected, Spec, Node, SpecError};
+use crate::spec::{Node, Objected, Spec, SpecError};
 use crate::{Facts, pool};
 
 /// Adds a check for each objection. Returns whether none is refused.

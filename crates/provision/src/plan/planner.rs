@@ -9,12 +9,12 @@ use super::builder::PlanBuilder;
 use super::downtime::DowntimeCause;
 use super::predicted::Predicted;
 use super::{Level, Phase, Plan, PlanState, Request, Section, Task, identity};
-use crate::model::DrbdName;
 use crate::inventory::{self, Cib, Inventory};
+use crate::model::DrbdName;
 use crate::os::Os;
 use crate::spec::{Spec, Volume};
-use crate::{Facts, Job, MachineId};
 use crate::wire::Argv;
+use crate::{Facts, Job, MachineId};
 
 /// How many times as long an emulated machine computes.
 const EMULATION_FACTOR: u64 = 6;

@@ -5,8 +5,8 @@ use core::time::Duration;
 
 use super::{Level, Planner, cluster, prerequisites, survival};
 use crate::os::QNETD_PACKAGE;
-use crate::{Job, MachineId, Probe};
 use crate::wire::Argv;
+use crate::{Job, MachineId, Probe};
 
 const SERVER: &str = "/etc/corosync/qnetd/nssdb";
 /// The certificates of a node. The package does not bring this directory.

@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use super::{Level, Planner, cib, destroy, identity, machines, resource_file, restart, service};
-use crate::model::HANDLER_PREFIX;
 use crate::inventory::{CorosyncConf, MachineInventory, NodeRecord};
+use crate::model::HANDLER_PREFIX;
 use crate::{Job, Machine, MachineId};
 
 /// Removes a node until the controller no longer lists it. `crm_node` of Pacemaker 2.0.5 to 2.1.6 can exit before its request is

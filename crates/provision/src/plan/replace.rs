@@ -7,9 +7,9 @@
 
 use super::forecast::{self, PlanReach};
 use super::{Level, Planner, Request, Task, identity, machines, survival};
+use crate::inventory::MachineInventory;
 use crate::model::HANDLER_PREFIX;
 use crate::model::units::joined;
-use crate::inventory::MachineInventory;
 use crate::{Input, Probe};
 
 /// Plans what comes before the ordinary plan. Returns whether there is anything.

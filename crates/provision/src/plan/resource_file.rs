@@ -5,9 +5,9 @@ use core::net::{IpAddr, SocketAddr};
 
 use super::corosync_conf::assign_numbers;
 use super::{Level, Planner};
-use crate::model::DrbdName;
 use crate::inventory::ConfiguredResource;
-use crate::spec::{Volume, Node};
+use crate::model::DrbdName;
+use crate::spec::{Node, Volume};
 
 /// The TCP port of the volume with the minor 0.
 const PORT: u32 = 7788;

@@ -7,8 +7,8 @@ use super::downtime::DowntimeCause;
 use super::files::marker_path;
 use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd, survival};
 use crate::action::full_stop::{self, Daemon, StopStep};
-use crate::model::tools::outage::stored::StopMarks;
 use crate::inventory::CorosyncConf;
+use crate::model::tools::outage::stored::StopMarks;
 use crate::spec::Volume;
 use crate::{DrbdCopy, Input, Job, MachineId, os};
 

@@ -2,8 +2,8 @@
 
 use super::{Level, Planner, cluster, erase, fencing};
 use crate::spec::Spec;
-use crate::{ExpectedDisk, Job, Machine, MachineId, Sbd};
 use crate::wire::Argv;
+use crate::{ExpectedDisk, Job, Machine, MachineId, Sbd};
 
 const TIMEOUT: &str = "/etc/systemd/system/sbd.service.d/hatui.conf";
 const DRIVER: &str = "/etc/systemd/system/sbd.service.d/hatui-watchdog.conf";

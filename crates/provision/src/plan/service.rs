@@ -18,8 +18,8 @@ use resources::{configuration, mount_configuration};
 
 use super::downtime::DowntimeCause;
 use super::{Level, Planner, cib, fencing, machines, resource_file, restart};
-use crate::model::tools::cib::CibElement;
 use crate::facts::PathContent;
+use crate::model::tools::cib::CibElement;
 use crate::spec::Volume;
 use crate::{Job, MachineId, Probe};
 

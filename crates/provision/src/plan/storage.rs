@@ -11,8 +11,8 @@ use core::time::Duration;
 use super::disks::{choose, gib};
 use super::{Level, Planner, erase, machines, module, resource_file, survival};
 use crate::spec::Volume;
-use crate::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId};
 use crate::wire::Argv;
+use crate::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId};
 
 /// The fence-peer handler: it calls that of drbd-utils, which does not understand Pacemaker 2.1.7 and later.
 pub(super) const HANDLER: &str = include_str!("fence-peer.sh");

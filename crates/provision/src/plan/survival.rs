@@ -3,9 +3,9 @@
 //! Until then provisioning keeps all that the survivors depend on, and starts only machines without a CIB and without data.
 
 use super::{Level, Planner, Task, corosync_conf, machines};
+use crate::inventory::COROSYNC_CONF;
 use crate::model::tools::outage::survival::{CopyAge, SUSPENDED_MARK};
 use crate::model::{DrbdName, NodeName};
-use crate::inventory::COROSYNC_CONF;
 
 /// The fix that starts a stopped cluster or a node, and ends what `cluster survive` has set.
 pub(super) const START: &str = "hatui cluster start";

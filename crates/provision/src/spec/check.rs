@@ -9,9 +9,9 @@ use super::{
     Corosync, Failover, Filesystem, Machines, Module, Node, Origin, PackageAccess, Sbd, Service, Spec, SpecError,
     Volume, objection, options,
 };
-use crate::input::{quoted, value};
 use crate::completion::Part;
 use crate::draft::{Draft, NodeDraft};
+use crate::input::{quoted, value};
 
 /// Collects the errors of a draft.
 #[derive(Default)]

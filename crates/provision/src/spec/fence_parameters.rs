@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use super::Agent;
-use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::draft::is_reference;
+use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::platforms::{Platform, PlugKind};
 
 pub(super) type Texts = BTreeMap<String, String>;

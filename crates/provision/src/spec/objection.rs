@@ -6,9 +6,9 @@ use std::path::Path;
 
 use super::fence_parameters::{Texts, flaw};
 use super::{Net, Spec, SpecError, reserved};
-use crate::input::{quoted, value};
 use crate::completion::Part;
-use crate::draft::{Draft, ServiceDraft, MachinesDraft, VolumeDraft};
+use crate::draft::{Draft, MachinesDraft, ServiceDraft, VolumeDraft};
+use crate::input::{quoted, value};
 use crate::wire::without_domain;
 
 /// The units that a node needs for itself. Those of systemd are not listed.

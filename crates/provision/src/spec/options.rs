@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::check::{Checker, position_among, remaining_nodes};
 use super::fence_parameters::{Texts, as_meant, encrypt, is_switched_off};
 use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, PackageAccess, Sbd, Secret, Value};
-use crate::input::{needs_reference, quoted, value};
 use crate::draft::{Draft, DrbdDraft, MachinesDraft, NodeDraft};
+use crate::input::{needs_reference, quoted, value};
 use crate::{PackagesDraft, SbdDraft};
 
 /// The parameters of fence agents that name a file with a key.

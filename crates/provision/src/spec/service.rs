@@ -5,8 +5,8 @@ use std::path::Path;
 use super::check::{Checker, is_system_path, position_among, remaining_nodes};
 use super::objection::is_system_state;
 use super::{DataSource, Net, Secret, Service, ServiceKind};
-use crate::input::{quoted, value};
 use crate::draft::{Draft, ServiceDraft};
+use crate::input::{quoted, value};
 use crate::kinds::Kind;
 
 impl Service {

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use hatui_base::wire::Argv;
-use hatui_provision::spec::{Spec, Net};
+use hatui_provision::spec::{Net, Spec};
 use hatui_provision::{Address, Disk, Facts, Input, Job, Unit, plan};
 use hatui_test_harness::{Sandbox, require_command};
 use proptest::prelude::*;

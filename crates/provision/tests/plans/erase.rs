@@ -2,7 +2,7 @@
 
 use hatui_base::wire::Stamp;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Erasure, Job, Level, Machine, Plan, read_machine, plan_erasing};
+use hatui_provision::{Erasure, Job, Level, Machine, Plan, plan_erasing, read_machine};
 
 use crate::support::fixtures::{blank, existing, facts};
 use crate::support::volumes::{set_copy, with_files};

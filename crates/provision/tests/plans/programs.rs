@@ -5,8 +5,10 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use hatui_base::wire::{Argv, Stamp};
-use hatui_provision::spec::{Service, Spec, Net, Value};
-use hatui_provision::{ExpectedDisk, Facts, Input, Job, Machine, Probe, Unit, read_host, read_machine, plan, facts_argv, host_argv};
+use hatui_provision::spec::{Net, Service, Spec, Value};
+use hatui_provision::{
+    ExpectedDisk, Facts, Input, Job, Machine, Probe, Unit, facts_argv, host_argv, plan, read_host, read_machine,
+};
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::fixtures::{blank, existing, facts, libvirt_spec};

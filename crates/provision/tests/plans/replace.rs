@@ -3,7 +3,9 @@
 use std::fmt::Write as _;
 
 use hatui_provision::spec::Spec;
-use hatui_provision::{Domain, Facts, File, Job, Machine, Phase, Probe, is_tested, plan, record_failover_test, replace};
+use hatui_provision::{
+    Domain, Facts, File, Job, Machine, Phase, Probe, is_tested, plan, record_failover_test, replace,
+};
 
 use crate::storage::describe_phase;
 use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui_base::wire::Argv;
-use hatui_provision::spec::{Spec, Net, Secret, Value};
+use hatui_provision::spec::{Net, Secret, Spec, Value};
 use hatui_provision::{Domain, Facts, File, Input, Job, Machine, MachineId, Phase, Plan, Probe, Step, plan};
 
 use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use hatui_provision::spec::Spec;
-use hatui_provision::{Check, Input, Job, Level, Machine, MachineId, untested_routes, plan, facts_argv, host_argv};
+use hatui_provision::{Check, Input, Job, Level, Machine, MachineId, facts_argv, host_argv, plan, untested_routes};
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::fixtures::{EXISTING, existing, golden, libvirt_spec};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::world::{Bench, NODE_2};
 use crate::pacemaker::xml::Element;
-use crate::{FaultTarget, Scenario};
 use crate::wire::{Exit, RunId};
+use crate::{FaultTarget, Scenario};
 
 /// Elements of `crm_mon --output-as=xml` with the attributes they were seen with, in this order; `?` may be absent.
 /// From documents of a three-node cluster with Pacemaker 2.1.5 on Debian 12, healthy and with 34 kinds of faults.

@@ -1,8 +1,8 @@
 //! Tests of changes by operators: temporary constraints, cleanup, fencing, DRBD; and of the preview.
 
 use super::world::{Bench, NODE_1};
-use crate::{FaultTarget, policy};
 use crate::wire::Exit;
+use crate::{FaultTarget, policy};
 
 const UNTIL: &str = "2099-11-25 22:00:00Z";
 

@@ -3,8 +3,8 @@
 use core::time::Duration;
 
 use crate::pacemaker::xml::Element;
-use crate::{Fault, FaultTarget, Scenario, Sim};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
+use crate::{Fault, FaultTarget, Scenario, Sim};
 
 /// The indexes of the nodes in the scenarios.
 pub(crate) const NODE_1: usize = 0;

@@ -42,13 +42,7 @@ impl World {
     }
 
     /// Tries to end an operation that has run for this long. One that does not concern DRBD is done.
-    pub(crate) fn run_storage_agent(
-        &mut self,
-        node: Ix,
-        rsc: &str,
-        task: AgentTask,
-        waited: Duration,
-    ) -> AgentResult {
+    pub(crate) fn run_storage_agent(&mut self, node: Ix, rsc: &str, task: AgentTask, waited: Duration) -> AgentResult {
         if let Some(index) = self.disks.iter().position(|disk| disk.filesystem.as_deref() == Some(rsc)) {
             return self.run_filesystem_agent(index, node, task);
         }

@@ -7,8 +7,8 @@ use super::replication::SimCopy;
 use super::roles::Promotion;
 use crate::Sim;
 use crate::pacemaker::status::{Ix, SimRole};
-use crate::world::{SimEvent, World};
 use crate::wire::{Exit, Output, RunId};
+use crate::world::{SimEvent, World};
 
 /// A write that its application may rely on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

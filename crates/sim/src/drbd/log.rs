@@ -3,8 +3,8 @@
 use super::replication::{SimConnectionState, SimDrbd};
 use super::resync::Comparison;
 use crate::answers::drbd::{peer_disk, peer_role, replication, role};
-use crate::world::World;
 use crate::wire::Stamp;
+use crate::world::World;
 
 const SPLIT_BRAIN: &str = " Split-Brain detected but unresolved, dropping connection!";
 

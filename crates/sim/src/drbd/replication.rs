@@ -8,8 +8,8 @@ use super::quorum::QuorumOptions;
 use crate::pacemaker::status::{Ix, SimRole};
 use crate::rng::Rng;
 use crate::scenario::{DrbdSpec, Scenario};
-use crate::world::World;
 use crate::wire::Stamp;
+use crate::world::World;
 
 /// The generation of new metadata.
 pub(crate) const NO_DATA: u64 = 0;

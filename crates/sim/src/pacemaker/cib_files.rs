@@ -7,8 +7,8 @@ use super::status::{CibStatus, Ix, Join};
 use super::xml::Element;
 use crate::answers::{self, ToolOutput, cib};
 use crate::scenario::Scenario;
-use crate::world::{ChangeAuthor, SimPartition, World};
 use crate::wire::Stamp;
+use crate::world::{ChangeAuthor, SimPartition, World};
 
 pub(crate) const CIB_FOLDER: &str = "/var/lib/pacemaker/cib";
 

@@ -9,8 +9,8 @@ use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Ix, 
 use super::xml::Element;
 use crate::answers::{self, ToolOutput, cib, split_command};
 use crate::corosync::votes::VoteCommand;
-use crate::world::{SimEvent, World};
 use crate::wire::{Argv, Exit, Output, RunId, Stamp};
+use crate::world::{SimEvent, World};
 
 impl World {
     /// Runs a command on a node. `None`: the command ends later, when the event that it waits for occurs.

@@ -7,8 +7,8 @@ use super::status::Ix;
 use super::xml::Element;
 use crate::answers::{self, cib};
 use crate::policy;
-use crate::world::{SimEvent, World};
 use crate::wire::{Argv, Exit, Output, RunId};
+use crate::world::{SimEvent, World};
 
 /// The durations of the start, of a tool on the copy, and of a simulation.
 const STARTUP_MS: u64 = 60;

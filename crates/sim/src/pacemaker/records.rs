@@ -9,9 +9,9 @@ use crate::answers::logs::{self, SimLogLine};
 use crate::answers::{ToolOutput, cib};
 use crate::drbd::log::{LoggedCopy, split_brain_lines};
 use crate::scenario::PastNight;
+use crate::wire::{Argv, RunId, Stamp};
 use crate::world::{SimNode, SimPartition, World};
 use crate::{Scenario, Sim};
-use crate::wire::{Argv, RunId, Stamp};
 
 /// The most inputs, like `pe-input-series-max`.
 const MOST_INPUTS: usize = 1000;

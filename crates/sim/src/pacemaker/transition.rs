@@ -8,8 +8,8 @@ use super::xml::Element;
 use crate::answers::cib;
 use crate::drbd::agent::AgentResult;
 use crate::policy;
-use crate::world::{ActionProgress, ExecutorOperation, SimEvent, World};
 use crate::wire::Stamp;
+use crate::world::{ActionProgress, ExecutorOperation, SimEvent, World};
 
 /// Pacemaker's timeout of an operation that names none.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, plan_json, put};
-use crate::provision::completion::Part;
 use crate::provision::complete::{Outline, PlannedChange};
+use crate::provision::completion::Part;
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOutcome, Facts, Plan};
 use crate::text::{Line, Tone};

@@ -1,7 +1,7 @@
 //! Whether there is current data: an empty list without data means unknown, not none.
 
-use crate::model::{Cluster, Feed, Freshness, View};
 use crate::model::reports::observation::DrbdMode;
+use crate::model::{Cluster, Feed, Freshness, View};
 use crate::wire::Stamp;
 
 fn any_current_view(cluster: &Cluster, feed: Feed, now: Stamp, has_data: impl Fn(&View) -> bool) -> bool {

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::lines::plain;
-use crate::model::{LogEvent, Text};
 use crate::model::cluster::findings::Severity;
+use crate::model::{LogEvent, Text};
 use crate::pages::failures::source_note;
 use crate::session::Session;
 use crate::text::clock::{date, rfc3339, time, zone};

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::folded::MANY_ROWS;
+use crate::model::claim::{Claim, ClaimKind, ClaimStanding, ClaimWord};
 use crate::model::tools::copies::CopyLoss;
 use crate::model::units::{count, joined, list};
-use crate::model::claim::{Claim, ClaimKind, ClaimStanding, ClaimWord};
 use crate::model::{Cluster, FailoverObstacle, Failovers, Item, NodeName, ResourceId, Takeover};
 use crate::text::{Importance, Line, PageBuilder, RankedRow, Tone};
 

@@ -6,12 +6,12 @@ use std::fmt::Write as _;
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, checks_text, clean, level};
-use crate::model::units::{count, millis};
 use crate::model::claim::ClaimWord;
-use crate::provision::failover_test::client::ClientResult;
-use crate::provision::spec::Spec;
-use crate::provision::failover_test::{FailoverTest, PassedTest};
+use crate::model::units::{count, millis};
 use crate::provision::TestPart;
+use crate::provision::failover_test::client::ClientResult;
+use crate::provision::failover_test::{FailoverTest, PassedTest};
+use crate::provision::spec::Spec;
 use crate::sequence::drill::engine::DrillOutcome;
 use crate::text::clock::{date, span};
 use crate::wire::Stamp;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::explanation::{FIRST_QUOTES, IncidentExplanation};
 use crate::model::cluster::headline::headline;
 use crate::model::tools::pacemaker::quotations::heaviest;
 use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Rule, Text, units};
-use crate::model::cluster::findings::Severity;
 use crate::pages::explanation::{entry_line, put_quote, put_top, rendered};
 use crate::text::clock::moment;
 use crate::text::{Importance, Line, PageBuilder, PageContext, Tone, labels};

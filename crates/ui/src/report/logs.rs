@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use super::lines::plain;
-use crate::model::tools::logs::LogLine;
 use crate::model::NodeName;
+use crate::model::tools::logs::LogLine;
 use crate::session::{Logs, Session};
 use crate::text::clock::{date, rfc3339, time};
 use crate::text::{Line, Tone, labels};

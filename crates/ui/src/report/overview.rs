@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 use super::completion::diff_lines;
 use super::provision::{check_lines, disk_text, headline, text};
 use crate::model::Text;
-use crate::model::units::count;
 use crate::model::phrases::NOT_FORECAST;
+use crate::model::units::count;
 use crate::provision::complete::Outline;
 use crate::provision::platforms::ListedMachine;
-use crate::provision::spec::{Spec, Volume, Node, Value};
-use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate, is_new_machine};
+use crate::provision::spec::{Node, Spec, Value, Volume};
+use crate::provision::{
+    Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate, is_new_machine,
+};
 use crate::text::{Line, Tone};
 
 /// The width of the labels.

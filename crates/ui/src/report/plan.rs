@@ -5,18 +5,18 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::action::plan::{ActionPlan, Undo, ActionStep, StepNode};
-use crate::action::review::SummaryLevel;
 use crate::action::Danger;
+use crate::action::plan::{ActionPlan, ActionStep, StepNode, Undo};
+use crate::action::review::SummaryLevel;
+use crate::app::actions::{CurrentAction, Stage};
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
-use crate::model::tools::listing::ConfigDifference;
-use crate::model::units::millis;
 use crate::model::claim::Claim;
 use crate::model::phrases::DATA_LOSS;
+use crate::model::tools::listing::ConfigDifference;
+use crate::model::units::millis;
 use crate::model::{Change, Finding, Simulation};
 use crate::session::Session;
-use crate::app::actions::{CurrentAction, Stage};
 use crate::situation::remark::{Remark, RemarkLevel};
 use crate::text::{Line, Tone};
 

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, RecordContext, RecordSection, RunRecord, SummaryRow, row, section};
-use crate::model::units::{joined, millis, span};
 use crate::model::claim::Claim;
+use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
 use crate::pages::patching::{client_text, headline, interruption, node_state, title};
 use crate::sequence::drill::requests::ClientPause;

@@ -5,7 +5,7 @@ use super::status_filter::StatusFilter;
 use super::{TextOptions, current, failover, folded, text};
 use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::units::{count, joined};
-use crate::model::{Attention, Cluster, Item, Primitive, Rule, LinkRow, ReplicaSet};
+use crate::model::{Attention, Cluster, Item, LinkRow, Primitive, ReplicaSet, Rule};
 use crate::text::{
     CommandLayout, FittedPage, Importance, Line, OmittedTopic, PageBuilder, PageContext, RankedRow, TerminalSize, Tone,
     columns,

@@ -4,9 +4,12 @@ use super::findings::StatusForm;
 use super::status_filter::StatusFilter;
 use super::{current, failover, findings, folded, lines};
 use crate::model::cluster::headline::headline;
-use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::phrases::FIX;
-use crate::model::{Attention, Cluster, ConnectionError, ConnectionErrorKind, ConnectionState, DrbdName, Feed, Freshness, NodeName, NodeState, Primitive, Rule, units, ClusterState, NodeConnection, ReplicaSet, ReplicaVolume, Resync};
+use crate::model::tools::pacemaker::tree::Branch;
+use crate::model::{
+    Attention, Cluster, ClusterState, ConnectionError, ConnectionErrorKind, ConnectionState, DrbdName, Feed, Freshness,
+    NodeConnection, NodeName, NodeState, Primitive, ReplicaSet, ReplicaVolume, Resync, Rule, units,
+};
 use crate::text::clock::{date, moment, span, time, zone};
 use crate::text::{CommandLayout, Importance, Line, PageBuilder, PageContext, RankedRow, Tone, copy_lines, labels};
 use crate::wire::Stamp;

@@ -2,8 +2,8 @@
 
 use super::scene::Scene;
 use super::symbols;
-use crate::model::{Dc, FenceStatus, Freshness, Rule, NodeConnection};
 use crate::model::cluster::findings::Severity;
+use crate::model::{Dc, FenceStatus, Freshness, NodeConnection, Rule};
 use crate::text::{Line, Tone};
 
 /// The columns between two facts.

@@ -7,9 +7,9 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
 use super::{symbols, tabs};
-use crate::model::{Rule, Verdict};
 use crate::model::cluster::findings::Severity;
 use crate::model::cluster::headline::verdict_word;
+use crate::model::{Rule, Verdict};
 use crate::session::ClusterKind;
 use crate::text::{Line, Tone, clock, first_fitting};
 

@@ -5,8 +5,8 @@ use ratatui::layout::{Margin, Rect};
 use super::outlook::OutlookHeights;
 use super::panes;
 use super::widgets::time_chart::MIN_CHART_HEIGHT;
-use crate::app::{App, Pane, Row};
 use crate::app::screen::MIN_SIZE;
+use crate::app::{App, Pane, Row};
 use crate::model::Verdict;
 
 /// From this width on, the panes are in two columns, with the findings below both.

@@ -6,7 +6,7 @@ use super::hits::HitMap;
 use super::theme::{ScreenPart, Theme};
 use super::{Appearance, Symbols, symbols};
 use crate::app::App;
-use crate::model::{Cluster, Feed, Freshness, NodeName, NodeState, units, ClusterState, NodeConnection, NodeRow};
+use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeConnection, NodeName, NodeRow, NodeState, units};
 use crate::text::clock::moment;
 use crate::text::{Shortener, Tone};
 use crate::wire::Stamp;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::fencing::default_fencing;
 use super::fields::Field;
-use crate::provision::draft::{Draft, ServiceDraft, MachinesDraft, NodeDraft, VolumeDraft};
+use crate::provision::draft::{Draft, MachinesDraft, NodeDraft, ServiceDraft, VolumeDraft};
 use crate::provision::platforms::{Platform, PlugKind};
 use crate::provision::spec::{ServiceKind, is_switched_off};
 use crate::provision::survey::is_iso;

@@ -8,10 +8,10 @@ use super::fencing::BOARD_AGENTS;
 use super::fields::Field;
 use crate::app::form::{ChoiceRisk, FieldChoice};
 use crate::model::units::{joined, size};
-use crate::provision::spec::{ServiceKind, Net};
+use crate::provision::draft::DrbdDraft;
+use crate::provision::spec::{Net, ServiceKind};
 use crate::provision::survey::{HostNetwork, PoolMedium, is_iso};
 use crate::provision::{Disk, DrbdWay, Machine, MachineId, Medium};
-use crate::provision::draft::DrbdDraft;
 
 /// The most addresses in a list.
 const MAX_ADDRESSES: usize = 20;

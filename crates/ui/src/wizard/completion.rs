@@ -5,9 +5,9 @@ use super::event::{Discovery, WizardPlanFn};
 use super::fencing::{FencingPage, default_fencing};
 use super::fields::Field;
 use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
+use crate::provision::complete::{Outline, PlannedChange};
 use crate::provision::completion::{Answers, Part};
 use crate::provision::draft::{Draft, ServiceDraft};
-use crate::provision::complete::{Outline, PlannedChange};
 use crate::provision::platforms::{Platform, platform_of_machine};
 use crate::provision::{ApplyOutcome, MachineId};
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::app::event::{Mouse, FaultOffer};
+use crate::app::event::{FaultOffer, Mouse};
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOrder, Erasure, Facts, Plan};
 use crate::steps::RunTag;

@@ -35,7 +35,7 @@ pub use failover_test::TestFrame;
 pub(crate) use pages::{MAX_WIDTH, WizardScreen};
 pub(crate) use picture::{ClusterPicture, PartState, PictureNode, PicturePart, PictureSize};
 
-use crate::app::event::{Hit, Mouse, FaultOffer};
+use crate::app::event::{FaultOffer, Hit, Mouse};
 use crate::app::form::Form;
 use crate::model::states;
 use crate::provision::draft::Draft;

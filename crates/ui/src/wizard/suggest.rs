@@ -5,8 +5,8 @@ use core::net::IpAddr;
 use super::fields::Field;
 use super::{Wizard, WizardPage};
 use crate::app::form::ChoiceRisk;
-use crate::provision::spec::{ServiceKind, Net};
 use crate::provision::Medium;
+use crate::provision::spec::{Net, ServiceKind};
 
 impl Wizard {
     /// Proposes values that fit the reports and the other answers.

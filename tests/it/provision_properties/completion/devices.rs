@@ -6,9 +6,9 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
+use hatui_model::model::tools::fencing::platforms::PlatformLimit;
 use hatui_provision::spec::Spec;
 use hatui_sim::{Fault, FaultTarget, FencePlatform, PluggedMachine, Scenario, Sim};
-use hatui_model::model::tools::fencing::platforms::PlatformLimit;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::{RngSeed, TestRunner};

@@ -1,7 +1,7 @@
 //! The hypervisors below a completed pair, and what can be wrong with its fence devices.
 
-use hatui_provision::draft::{Draft, FencingDraft};
 use hatui_model::model::tools::fencing::platforms::Platform;
+use hatui_provision::draft::{Draft, FencingDraft};
 use hatui_sim::{FencePlatform, PluggedMachine};
 
 use crate::fence_evidence::workstation::NODES;

@@ -4,9 +4,11 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui_provision::spec::Spec;
-use hatui_provision::{Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, Job, Plan, PlanFn, Step, destroy, plan_erasing, replace};
 use hatui_base::wire::Argv;
+use hatui_provision::spec::Spec;
+use hatui_provision::{
+    Apply, ApplyOrder, ApplyOutcome, Erasure, Facts, Job, Plan, PlanFn, Step, destroy, plan_erasing, replace,
+};
 
 use crate::provision_properties::deployment::Deployment;
 

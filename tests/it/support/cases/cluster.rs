@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui_model::model::*;
 use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::reports::observation::{CibHeader, DrbdMode, Identity, Observation, Observed, TotemTimers};
+use hatui_model::model::*;
 
 use super::situation::{Base, Case, Drbd, Step};
 use super::{observations, replication};
@@ -216,10 +216,12 @@ impl NodeData {
             self.snapshots.as_ref().map(|all| Observed::Snapshots(all.iter().map(|name| text(name)).collect())),
         );
         observed.extend(self.kernel.as_ref().map(|words| {
-            Observed::KernelMismatch(words.first().map(|kernel| hatui_model::model::reports::observation::KernelMismatch {
-                kernel: text(kernel),
-                loaded: text(&words[1]),
-                module: words.get(2).map(|version| text(version)),
+            Observed::KernelMismatch(words.first().map(|kernel| {
+                hatui_model::model::reports::observation::KernelMismatch {
+                    kernel: text(kernel),
+                    loaded: text(&words[1]),
+                    module: words.get(2).map(|version| text(version)),
+                }
             }))
         }));
         let policies = self.policies.clone().map(|policies| BTreeMap::from([(DrbdName::new("store"), policies)]));

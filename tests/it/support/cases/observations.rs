@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui_model::model::*;
 use hatui_base::wire::Stamp;
+use hatui_model::model::*;
 
 use super::cluster::NodeData;
 use super::situation::Step;

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use hatui_model::model::{Cluster, Finding};
 use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::cluster::headline::headline;
 use hatui_model::model::reports::observation::Observation;
+use hatui_model::model::{Cluster, Finding};
 
 use super::cluster::{NodeData, healthy_nodes, node_ids};
 use super::situation::{Base, Case};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use hatui_model::model::*;
 use hatui_base::wire::Stamp;
+use hatui_model::model::*;
 
 use super::situation::{Drbd, Report};
 

@@ -8,7 +8,10 @@ use super::{
 };
 use crate::forecast::preview::losses::lost_writes;
 use crate::forecast::settle::OldCopy;
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, NodeState, Remedy, Rule, argv, fix, own, ReplicaSet, ReplicaVolume, VolumeCopy};
+use crate::model::{
+    ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, NodeState, Remedy, ReplicaSet, ReplicaVolume, Rule,
+    VolumeCopy, argv, fix, own,
+};
 use crate::situation::command::native;
 use crate::situation::operands::{DrbdTask, list};
 use crate::situation::remark::RemarkMessage;

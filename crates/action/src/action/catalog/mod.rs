@@ -26,7 +26,9 @@ use super::expect::Expect;
 use super::intent::Intent;
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo};
 use crate::forecast::whatif::Votes;
-use crate::model::{Fix, Item as Resource, NodeName, Remedy, ResourceId, Rule, Score, StartObstacle, Text, fix, ReplicaSet};
+use crate::model::{
+    Fix, Item as Resource, NodeName, Remedy, ReplicaSet, ResourceId, Rule, Score, StartObstacle, Text, fix,
+};
 use crate::situation::change::{ConfigChange, PreviewStep};
 use crate::situation::drbd_quorum::{Departure, LeavingCopies, agents};
 use crate::situation::operands::{FenceAction, StackTask};

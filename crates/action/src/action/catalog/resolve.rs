@@ -17,7 +17,10 @@ use super::{
 };
 use crate::forecast::settle::score_after_resync;
 use crate::model::tools::drbd::generations::Relation;
-use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, Fix, LeftoverKind, Location, Loss, Remedy, argv, fix, own, proposal, shell, units, quoted, ReplicaSet};
+use crate::model::{
+    DiskState, DrbdName, DrbdRole, FactKey, Fix, LeftoverKind, Location, Loss, Remedy, ReplicaSet, argv, fix, own,
+    proposal, quoted, shell, units,
+};
 use crate::situation::command::native;
 use crate::situation::operands::{DrbdTask, list};
 use crate::situation::remark::RemarkMessage;
@@ -376,7 +379,7 @@ fn keep_snapshots(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard
         let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
         let description = format!("keep the data of {discard} in snapshot {snapshot}");
         let guard = Guard::Holds(vec![secondary]);
-        draft.steps.push(ActionStep { description: description, ..step(discard, argv, guard, Vec::new()) });
+        draft.steps.push(ActionStep { description, ..step(discard, argv, guard, Vec::new()) });
         kept.push(format!("{}/{snapshot}", lvm.group));
     }
     kept
@@ -415,10 +418,7 @@ fn reconnect(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: S
     let connecting = Expect::DrbdConnects(name.clone(), discard.clone());
     let guard = Guard::Holds(vec![secondary, disconnected, source_ready]);
     let description = format!("discard the changes on {discard}, and connect it");
-    draft.steps.push(ActionStep {
-        description: description,
-        ..step(discard, native::drbd_discard(name), guard, vec![connecting])
-    });
+    draft.steps.push(ActionStep { description, ..step(discard, native::drbd_discard(name), guard, vec![connecting]) });
     let synced = vec![
         Expect::DrbdConnected(name.clone(), discard.clone(), true),
         Expect::DrbdSynced(name.clone(), discard.clone()),

@@ -23,7 +23,10 @@ use super::timed_stop::TimedStop;
 use crate::forecast::preview::Preview;
 use crate::forecast::whatif;
 use crate::model::phrases::FIX;
-use crate::model::{CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, Remedy, ResourceId, Role, Skeleton, Text, fix, shell, units, ReplicaSet, Resync};
+use crate::model::{
+    CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, Remedy, ReplicaSet, ResourceId, Resync,
+    Role, Skeleton, Text, fix, shell, units,
+};
 use crate::situation::Situation;
 use crate::situation::headline::Detail;
 use crate::situation::operands::{DrbdTask, list};

@@ -2,7 +2,7 @@
 
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::model::{Change, ChangeKind, NodeName, ResourceId, Role, ReplicaSet};
+use crate::model::{Change, ChangeKind, NodeName, ReplicaSet, ResourceId, Role};
 use crate::situation::Situation;
 use crate::situation::drbd_quorum::{Departure, LeavingCopies, agents, stopped_by_loss};
 use crate::situation::remark::Remark;

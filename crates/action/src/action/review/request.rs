@@ -6,7 +6,7 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::change;
 use crate::forecast::settle::ForecastInputs;
-use crate::model::{Change, ChangeKind, Item, NodeName, Role, ReplicaSet};
+use crate::model::{Change, ChangeKind, Item, NodeName, ReplicaSet, Role};
 use crate::situation::Situation;
 use crate::situation::operands::{DrbdTask, FenceAction, StackTask, Switch};
 

@@ -52,8 +52,12 @@ pub(crate) use references::is_constraint;
 pub(super) use references::{RESOURCE_ATTRIBUTES, dangling_entries, is_definition};
 pub use review::mistakes;
 pub use types::EditCommand;
-pub(crate) use types::{AdvisedOperations, Assignment, ConfigEdit, ConstraintType, DeletionScope, EditSecret, EditValue, GroupPosition, LevelTarget, NewConstraint, NewResource, NewResourceSet, NewRule, OperationChange, OperationSpec, RuleCondition, SettingTarget, TargetLevels, UnreadSecret, assigned};
 pub use types::SecretSource;
+pub(crate) use types::{
+    AdvisedOperations, Assignment, ConfigEdit, ConstraintType, DeletionScope, EditSecret, EditValue, GroupPosition,
+    LevelTarget, NewConstraint, NewResource, NewResourceSet, NewRule, OperationChange, OperationSpec, RuleCondition,
+    SettingTarget, TargetLevels, UnreadSecret, assigned,
+};
 pub(crate) use values::is_unprintable;
 
 /// The result of all commands.

@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 use super::editor::Editor;
 use super::known::{KnownNames, META, OPERATION, PROPERTIES};
 use super::{Assignment, Checked, ConstraintType, dependencies};
+use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::setup::mistake;
 use crate::model::tools::cib::{CibDocument, CibElement, SetKind, SettingOrigin, is_true};
 use crate::model::tools::pacemaker::agents::Agents;
 use crate::model::{Finding, ResourceId, Text, Topic};
-use crate::model::cluster::findings::Severity;
 use crate::situation::remark::Remark;
 
 /// The checks against the metadata cover only the agents that were read anyway.

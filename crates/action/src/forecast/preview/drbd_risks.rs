@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::{Change, ChangeKind, ConnectionState, DiskState, DrbdName, Fix, NodeName, argv, fix, own, PromotionRisk, ReplicaSet};
+use crate::model::{
+    Change, ChangeKind, ConnectionState, DiskState, DrbdName, Fix, NodeName, PromotionRisk, ReplicaSet, argv, fix, own,
+};
 use crate::situation::remark::{Remark, RemarkLevel};
 use crate::situation::{Situation, progress_suffix};
 

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OldCopy, WaitingCopy};
 use crate::model::cluster::drbd::stranded::is_fenced_by_drbd;
-use crate::model::tools::outage::stored::{DrbdFile, StoredCopy, StoredState};
-use crate::model::{DrbdName, NodeName, ResourceId, Task, ReplicaSet, VolumeCopy};
 use crate::model::tools::drbd::generations::Relation;
+use crate::model::tools::outage::stored::{DrbdFile, StoredCopy, StoredState};
+use crate::model::{DrbdName, NodeName, ReplicaSet, ResourceId, Task, VolumeCopy};
 use crate::situation::Situation;
 
 /// The agent's default for `adjust_master_score`.

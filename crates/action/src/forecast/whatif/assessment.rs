@@ -14,9 +14,9 @@ use super::reasons::{
 };
 use super::takeover::{self, SimulatedLoss};
 use super::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data};
-use crate::model::tools::drbd::openers::Openers;
 use crate::model::claim::ClaimCondition::{Copies, Fencing, Services};
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding};
+use crate::model::tools::drbd::openers::Openers;
 use crate::model::{Item, NodeName, Placement, PreviewOutput, ResourceId, Simulation, Skeleton, Takeover};
 use crate::observe::OpenEnd;
 use crate::situation::Situation;

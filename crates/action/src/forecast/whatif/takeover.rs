@@ -16,13 +16,17 @@ use super::claims::{AnswerClaims, Grounds};
 use super::handlers::missing_handler;
 use super::outcome::is_being_stopped;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
-use crate::model::{NextPlace, Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput, Primitive, ResourceId, Rule, Takeover, Takeovers, Text, Topic, ReplicaSet, ReplicaVolume, VolumeCopy};
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::cluster::equipment::LocalData;
 use crate::model::tools::chain::agents::unsafe_value;
 use crate::model::tools::copies::profiles::Election;
 use crate::model::tools::copies::{CopyLoss, CopySet, CopyState, DataCopy};
 use crate::model::units::joined;
-use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
+use crate::model::{
+    Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NextPlace, NodeKind, NodeName, ObstacleKind,
+    PreviewOutput, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Text, Topic,
+    VolumeCopy,
+};
 use crate::situation::Situation;
 use crate::situation::drbd_quorum::LeavingCopies;
 use crate::situation::remark::RemarkLevel;

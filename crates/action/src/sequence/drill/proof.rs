@@ -4,9 +4,9 @@ use super::ClientEvidence;
 use super::client::{ClientTarget, ServiceClient};
 use super::engine::DrillOutcome;
 use super::script::Drill;
-use crate::model::units::count;
 use crate::model::claim::ClaimCondition::{Client, Faults};
 use crate::model::claim::{Claim, ClaimEvidence, ClaimKind, ClaimStanding};
+use crate::model::units::count;
 
 impl DrillOutcome {
     /// `None`: the run has no end yet.

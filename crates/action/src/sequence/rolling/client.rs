@@ -11,9 +11,9 @@ use crate::model::{Fix, ResourceId};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget, ServiceClient};
 use crate::sequence::drill::requests::{ClientPause, REQUEST_TIMEOUT};
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, GapKind};
 use crate::situation::remark::{Remark, RemarkLevel};
-use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// How long a run waits for the first answer.

@@ -28,7 +28,6 @@ pub mod state;
 pub mod steps;
 mod way_back;
 
-
 use crate::model::{NodeName, NodeState};
 use crate::situation::Situation;
 

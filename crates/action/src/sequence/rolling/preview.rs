@@ -12,18 +12,18 @@ use super::steps::stopped_by;
 use crate::action::intent::Intent;
 use crate::forecast::returns::{Itinerary, NOT_TO_THE_END, ReturnQuestion};
 use crate::forecast::whatif::{self, Answer, Matrix, Outlook, Question};
+use crate::model::claim::ClaimCondition;
 use crate::model::cluster::own_host::{OwnHostLoss, Removal};
 use crate::model::tools::run_mark::RunKind;
 use crate::model::units::joined;
-use crate::model::claim::ClaimCondition;
 use crate::model::{Fix, NodeName, NodeState, Remedy, Rule, Text, argv, fix, own, shell};
 use crate::sequence::guard::lacks_quorum;
 use crate::sequence::surprise::Surprise;
 use crate::sequence::{logins, mark};
 use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
-use crate::situation::{Situation, Switch};
 use crate::situation::operands::StackTask;
 use crate::situation::remark::{Remark, RemarkLevel};
+use crate::situation::{Situation, Switch};
 use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.

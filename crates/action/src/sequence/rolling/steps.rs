@@ -11,17 +11,17 @@ use super::{soak, standby};
 use crate::action::intent::Intent;
 use crate::forecast::returns::AnnouncedInterruption;
 use crate::forecast::whatif::{Outlook, Question};
-use crate::model::units::{joined, span};
 use crate::model::claim::ClaimWord;
+use crate::model::units::{joined, span};
 use crate::model::{Fix, NodeName, NodeState, fix, own, shell, states};
 use crate::sequence::downtimes;
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
 use crate::sequence::guard::{Clearance, ExcessKey, RunGuard, lacks_quorum};
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
-use crate::situation::{Situation, Switch};
 use crate::situation::operands::StackTask;
 use crate::situation::remark::{Remark, RemarkLevel};
+use crate::situation::{Situation, Switch};
 use crate::wire::Stamp;
 
 /// How long a node may be silent, and how long a reboot may take.

@@ -11,9 +11,9 @@ use crate::model::{Item, NodeName, NodeState, ResourceId, fix, shell};
 use crate::sequence::downtimes::FAILBACK_TIME;
 use crate::sequence::guard::lacks_quorum;
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 use crate::situation::command::native;
 use crate::situation::gaps::{self, ClusterGap, GapKind, NotWhole};
-use crate::situation::Situation;
 use crate::situation::remark::{Remark, RemarkLevel};
 
 impl Surprise {

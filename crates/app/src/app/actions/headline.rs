@@ -1,11 +1,11 @@
 //! The downtime of services, for the header.
 
 use crate::app::App;
+use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::down_title::{DownState, DownTitle};
 use crate::model::cluster::headline::{HeaderLine, header_line, moving_line};
 use crate::model::units::list;
 use crate::model::{Item, Text};
-use crate::model::cluster::findings::Severity;
 use crate::session::actions::Stage;
 
 impl App {

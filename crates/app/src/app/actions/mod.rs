@@ -10,11 +10,11 @@ mod target;
 mod times;
 
 use super::App;
-use crate::session::effect::Effect;
 use super::screen::Overlay;
 use crate::action::intent::Intent;
+use crate::session::effect::Effect;
 
-pub use crate::session::actions::{Stage, Offer, StoreReading, CurrentAction};
+pub use crate::session::actions::{CurrentAction, Offer, Stage, StoreReading};
 pub use status_line::StatusLine;
 
 impl App {

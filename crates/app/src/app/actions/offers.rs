@@ -6,7 +6,10 @@ use crate::action::intent::Intent;
 use crate::action::{Expect, ExpectResult};
 use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
-use crate::model::{DiskState, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, ResourceId, Role, DrbdConnection, ReplicaVolume, Resync};
+use crate::model::{
+    DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, ReplicaVolume,
+    ResourceId, Resync, Role,
+};
 use crate::session::actions::Offer;
 use crate::situation::{ActionTarget, DrbdTask, FenceAction, Situation, Switch};
 

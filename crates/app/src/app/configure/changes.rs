@@ -4,7 +4,7 @@ use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
 use super::{ConfigPage, FormPage, MenuPage};
 use crate::app::acts::Act;
 use crate::app::command::Command;
-use crate::app::screen::{Overlay, KeyTarget};
+use crate::app::screen::{KeyTarget, Overlay};
 use crate::app::{App, Subject};
 use crate::edit::apply::EditCommand;
 use crate::model::tools::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};

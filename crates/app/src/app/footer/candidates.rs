@@ -5,7 +5,7 @@ use crate::action::intent::Intent;
 use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
 use crate::model::tools::pacemaker::tree::ResourcePath;
-use crate::model::{Finding, Item, NodeName, NodeState, Primitive, Role, Rule, Takeover, DrbdConnection, ReplicaSet};
+use crate::model::{DrbdConnection, Finding, Item, NodeName, NodeState, Primitive, ReplicaSet, Role, Rule, Takeover};
 use crate::situation::{ActionTarget, FenceAction, Switch};
 
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "move", |_| true);

@@ -2,7 +2,10 @@
 
 use crate::app::App;
 use crate::model::tools::drbd::generations::short;
-use crate::model::{Choice, CopyReport, DrbdName, Item, Loss, NodeName, Primitive, Role, Text, VolumeUse, proposal, units, DrbdConnection, ReplicaSet};
+use crate::model::{
+    Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
+    proposal, units,
+};
 use crate::session::CopiesQuery;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::{NOT_STARTED, Stamp};

@@ -1,10 +1,10 @@
 //! The summary of a service in the spare rows of the overview: its place, its chain, and its last outages.
 
 use crate::app::App;
+use crate::model::claim::ClaimWord;
 use crate::model::tools::chain::VolumeChain;
 use crate::model::units::joined;
-use crate::model::claim::ClaimWord;
-use crate::model::{Item, NodeName, Primitive, Takeover, ReplicaVolume};
+use crate::model::{Item, NodeName, Primitive, ReplicaVolume, Takeover};
 use crate::session::DurationRecord;
 use crate::text::clock::moment;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone, list_lines};

@@ -6,7 +6,7 @@ use super::{NodeTrouble, reason};
 use crate::action::OutagePhase;
 use crate::app::App;
 use crate::model::units::list;
-use crate::model::{Item, LinkState, NodeName, Primitive, ResourceId, Role, Verdict, ReplicaSet};
+use crate::model::{Item, LinkState, NodeName, Primitive, ReplicaSet, ResourceId, Role, Verdict};
 use crate::situation::Situation;
 use crate::text::Tone;
 use crate::wire::Stamp;

@@ -19,9 +19,9 @@ pub use recovery::Recovery;
 use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
 use super::{App, Subject};
-use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::claim::Claim;
-use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Takeover, ReplicaSet};
+use crate::model::tools::pacemaker::tree::ResourcePath;
+use crate::model::{Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, Takeover};
 use crate::session::client::is_service;
 use crate::wire::Stepwise;
 

@@ -2,7 +2,7 @@
 
 use crate::action::OutagePhase;
 use crate::app::App;
-use crate::model::{FenceStatus, Freshness, NodeName, Rule, LinkRow, NodeConnection, NodeRow};
+use crate::model::{FenceStatus, Freshness, LinkRow, NodeConnection, NodeName, NodeRow, Rule};
 
 /// Why the cluster cannot count on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use super::caption::with_verb;
 use crate::app::App;
+use crate::model::cluster::findings::Severity;
 use crate::model::units::list;
 use crate::model::{Finding, Item, ResourceId, Rule, Topic};
-use crate::model::cluster::findings::Severity;
 
 /// Whether a cause also shows between two steps of a recovery, as a node that is offline does.
 pub(super) fn can_pass(cause: &Finding) -> bool {

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use crate::action::{OutagePhase, OutageTimeline, PhaseHints, PhaseLength, ServiceOutage};
 use crate::app::App;
-use crate::model::{Item, ResourceId, Text, NodeRow};
+use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::pages::phases;
 use crate::session::actions::Stage;
 use crate::session::client::is_service;

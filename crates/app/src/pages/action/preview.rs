@@ -2,9 +2,9 @@
 
 use super::operations::{put_commands, put_operations};
 use super::sections::{put_places, put_undo, undo_on};
+use crate::action::journal::TemporaryChange;
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::action::review::SummaryLevel;
-use crate::action::journal::TemporaryChange;
 use crate::forecast::preview::Preview;
 use crate::model::claim::ClaimStanding;
 use crate::model::phrases::DATA_LOSS;

@@ -2,8 +2,8 @@
 
 use crate::forecast::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::model::ResourceId;
-use crate::model::units::{count, joined};
 use crate::model::claim::ClaimWord;
+use crate::model::units::{count, joined};
 use crate::situation::Situation;
 use crate::text::builder::{columns, cut_middle};
 use crate::text::{Line, Shortener, Tone, first_fitting, padded};

@@ -1,8 +1,8 @@
 //! The first lines of the tab "What if": which nodes are safe to reboot, and whether each can be fenced.
 
 use super::{SameAnswers, by_result, result_label};
-use crate::model::units::list;
 use crate::model::claim::{ClaimKind, ClaimWord, REBOOT_TITLE};
+use crate::model::units::list;
 use crate::model::{Cluster, Fenceability, NodeName};
 use crate::session::{QueryKind, Session};
 use crate::text::{Line, PageBuilder, Tone, padded};

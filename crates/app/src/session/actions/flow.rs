@@ -17,8 +17,8 @@ use crate::session::context::{SessionContext, SessionNews};
 use crate::session::effect::NodeJob;
 use crate::session::forecast::ForecastRun;
 use crate::session::runs::CommandResult;
-use crate::situation::remark::RemarkLevel;
 use crate::situation::Situation;
+use crate::situation::remark::RemarkLevel;
 use crate::text::LineEdit;
 use crate::wire::RunId;
 

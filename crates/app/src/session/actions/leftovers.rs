@@ -1,10 +1,10 @@
 //! Changes left over from actions: offered for undo at the next start, and by a key.
 
 use super::{Actions, Offer};
+use crate::action::Outcome;
 use crate::action::intent::Intent;
 use crate::action::journal::{JournalEntry, TemporaryChange};
 use crate::action::plan::ActionPlan;
-use crate::action::Outcome;
 use crate::session::DurationRecord;
 use crate::session::context::{SessionContext, SessionNews};
 use crate::session::effect::Effect;

@@ -13,7 +13,7 @@ use crate::session::effect::NodeJob;
 use crate::session::forecast::{ForecastRun, ReturnRun};
 use crate::session::openers::OpenerReading;
 use crate::session::runs::CommandResult;
-use crate::situation::{native, FenceAction};
+use crate::situation::{FenceAction, native};
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The time limit of a dry run.

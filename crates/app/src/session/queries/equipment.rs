@@ -17,12 +17,15 @@ use crate::model::cluster::equipment::{
     DataCheck, Equipments, ProgramCheck, ServiceNeeds, TroubleComparison, TroubledNode, compare, have_same_accounts,
     unread_members,
 };
+use crate::model::cluster::findings::Severity;
 use crate::model::cluster::tables::programs_of;
 use crate::model::tools::assets::{Asset, AssetKind};
 use crate::model::tools::chain::DataLayout;
 use crate::model::tools::cib::CibDocument;
-use crate::model::{Cluster, Finding, NodeName, NodeState, PacemakerStatus, Placement, QueryAnswer, Rule, Text, placements_of, ReplicaSet};
-use crate::model::cluster::findings::Severity;
+use crate::model::{
+    Cluster, Finding, NodeName, NodeState, PacemakerStatus, Placement, QueryAnswer, ReplicaSet, Rule, Text,
+    placements_of,
+};
 use crate::observe::setup::{EquipmentReports, inspect, program_logs};
 use crate::observe::{data_layout, equipment_argv, read_equipment};
 use crate::session::Session;

@@ -6,10 +6,10 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ModelChange, NodeQuery, Queries, ShownAnswer};
-use crate::model::tools::logs::{mentions, LogLine};
-use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::phrases::FIX;
-use crate::model::{DrbdName, NodeName, ResourceId, Text, NodeConnection, NodeRow};
+use crate::model::tools::logs::{LogLine, mentions};
+use crate::model::tools::pacemaker::tree::ResourcePath;
+use crate::model::{DrbdName, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::session::Session;
 use crate::session::context::SessionContext;

@@ -1,9 +1,9 @@
 //! The preview of removing a left-over constraint, for its details page.
 
 use super::{ModelChange, NodeQuery, ShownAnswer};
-use crate::action::plan::PreviewRequest;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
+use crate::action::plan::PreviewRequest;
 use crate::forecast::preview::{Preview, PreviewStep};
 use crate::model::{CibVersion, Finding, Simulation, Text};
 use crate::session::Session;

@@ -21,15 +21,15 @@ use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
 
 pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts, unread_members};
-pub use data::{DataCheck, LocalData};
 use data::DataReport;
+pub use data::{DataCheck, LocalData};
 pub(crate) use data::{DataTrace, TraceKind};
 pub use needs::ServiceNeeds;
 pub(crate) use programs::NamedProgram;
-pub(crate) use programs::{MissingProgram, ProgramUse};
 pub use programs::ProgramCheck;
-pub(crate) use trouble::{ChangedFile, NamedAsset};
+pub(crate) use programs::{MissingProgram, ProgramUse};
 use trouble::NodeInventory;
+pub(crate) use trouble::{ChangedFile, NamedAsset};
 pub use trouble::{TroubleComparison, TroubledNode};
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -29,11 +29,11 @@ use crate::model::reports::facts::{Fact, FactKey, PerNodeView, Reported, facts_o
 use crate::model::reports::facts::{FactsByNode, differing, side_by_side};
 use crate::model::reports::observation::{Observation, Observed};
 use crate::model::reports::view::View;
+use crate::model::state::replicas::ReplicaSet;
 use crate::model::state::replication_history::ReplicationHistory;
 use crate::model::state::traffic::Traffic;
 use crate::model::state::traffic::{Meters, ResyncRates};
 use crate::model::state::{ClusterState, host_names};
-use crate::model::state::replicas::ReplicaSet;
 use crate::model::tools::cib::CibStore;
 use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::tools::outage::planned_stop::{Audience, PlannedStop};

@@ -26,9 +26,9 @@ use crate::wire::{NodeKey, Stamp};
 pub(crate) mod copies;
 pub(crate) mod replicas;
 
+use replicas::ReplicaSet;
 pub(super) use replicas::host_names;
 pub(crate) use replicas::{CopyPair, DrbdConnection, VerifyResult, VolumeCopy};
-use replicas::ReplicaSet;
 
 /// The state of a cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

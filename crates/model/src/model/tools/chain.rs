@@ -17,8 +17,8 @@ pub use data::DataLayout;
 pub(crate) use data::{DataClue, VolumeUser};
 pub use facts::HostFacts;
 pub(crate) use facts::{DeviceName, PresentMount};
-pub use hazard::{Hazard, MissingTie, Omission};
 pub(crate) use hazard::UnsafeSetting;
+pub use hazard::{Hazard, MissingTie, Omission};
 pub use known_data::known_data_directory;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::adopt::describe::{HIDDEN, describe_with, devices_of, parameters};
 use crate::model::NodeName;
 use crate::model::tools::cib::{CibDocument, CibElement};
 use crate::observe::{fence_setup, public_value};
-use crate::adopt::describe::{HIDDEN, describe_with, devices_of, parameters};
 use crate::plan::{Level, Planner};
 use crate::spec::{Spec, Value};
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::setup;
+use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::setup::{failed_start, stray_node};
 use crate::model::tools::cib::CibElement;
 use crate::model::units::joined;
 use crate::model::{FenceSetup, Finding, FixReader, NodeName, ResourceId};
-use crate::model::cluster::findings::Severity;
 use crate::plan::{Level, Planner};
 
 /// Reports all findings of an adopted cluster.

@@ -2,21 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::Machine;
+use crate::inventory::ConfiguredResource;
 use crate::model::cluster::equipment::UmbrellaUnit;
 use crate::model::cluster::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, ManualChange, NodeFault, NodeSetup,
     VolumeFile, VolumeSetup,
 };
+use crate::model::reports::observation::KernelMismatch;
 use crate::model::tools::chain::HostFacts;
 use crate::model::tools::cib::CibElement;
 use crate::model::tools::fencing::identity::MachineIdentity;
 use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{FenceSetup, Finding, NodeName, Text};
-use crate::model::reports::observation::KernelMismatch;
 use crate::observe::setup::{self, add_identities, configured_setup, mount_of, volume_placement, with_agent};
 use crate::observe::{HostReport, HostSource, facts_of_nodes};
-use crate::Machine;
-use crate::inventory::ConfiguredResource;
 use crate::plan::Planner;
 use crate::plan::complete::owned_units;
 

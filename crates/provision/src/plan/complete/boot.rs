@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use super::Completer;
 use super::handover::Handover;
+use crate::completion::Part;
+use crate::facts::Mount;
+use crate::inventory::ConfiguredResource;
 use crate::model::argv;
 use crate::model::tools::assets::{Asset, AssetKind};
 use crate::model::tools::cib::CibElement;
 use crate::model::tools::copies::profiles::CopyProfile;
 use crate::observe::setup::mount_of;
-use crate::completion::Part;
-use crate::facts::Mount;
-use crate::inventory::ConfiguredResource;
 use crate::plan::cluster;
 use crate::spec::is_system_unit;
 use crate::{Job, MachineId};

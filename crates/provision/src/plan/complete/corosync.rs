@@ -3,21 +3,21 @@
 use super::text::with_corosync_value;
 use super::{Completer, vote};
 use crate::action::full_stop::Daemon;
+use crate::adopt::describe::is_same_node;
+use crate::completion::Part;
+use crate::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
 use crate::model::Version;
 use crate::model::cluster::findings::setup::{LoneQuorum, Voting};
 use crate::model::tools::cib::CibElement;
 use crate::model::tools::known_agents::KnownAgent;
 use crate::model::units::joined;
 use crate::observe::setup::with_agent;
-use crate::adopt::describe::is_same_node;
-use crate::completion::Part;
-use crate::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
 use crate::plan::cluster::{self, AUTHKEY, JOIN_TIMEOUT};
 use crate::plan::downtime::DowntimeCause;
 use crate::plan::files::marker_path;
 use crate::plan::{Level, cib, qdevice, restart};
-use crate::{Input, Job, Machine, MachineId};
 use crate::wire::Argv;
+use crate::{Input, Job, Machine, MachineId};
 
 /// The marker from the stop of the daemons until they run with the new transport. A third vote has its own.
 const TRANSPORT: &str = "transport";

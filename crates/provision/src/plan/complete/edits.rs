@@ -5,13 +5,13 @@ use core::fmt::Write as _;
 use similar::{ChangeTag, TextDiff};
 
 use super::Completer;
+use crate::completion::Part;
 use crate::model::argv;
 use crate::model::tools::cib::{CibElement, CibXml, SetKind};
 use crate::observe::read_cib;
-use crate::completion::Part;
 use crate::plan::{Level, cib};
-use crate::{Input, Job, MachineId, Step};
 use crate::wire::{Argv, sha256_hex};
+use crate::{Input, Job, MachineId, Step};
 
 const AMEND: &str = "amend";
 const RECONFIGURE: &str = "reconfigure";

@@ -5,6 +5,7 @@ use core::time::Duration;
 use super::Completer;
 use super::edits::{in_place, outline};
 use super::review::way_by_hand;
+use crate::completion::Part;
 use crate::model::tools::cib::{CibElement, CibXml, SetKind};
 use crate::model::tools::fencing::call::HOST_ARGUMENT;
 use crate::model::tools::fencing::evidence::{DeviceState, DeviceTarget, Identities, SwitchOrder};
@@ -15,13 +16,12 @@ use crate::observe::fence_setup;
 use crate::observe::setup::limits::missing_timeouts;
 use crate::observe::setup::plugs::DeviceReader;
 use crate::observe::stored::switch_command;
-use crate::completion::Part;
 use crate::os::Need;
 use crate::plan::fencing::{self, PlannedDevice};
 use crate::plan::machines::fencing::{allow_guests, has_current_program, install};
 use crate::plan::{Level, Section, cib};
-use crate::{Input, Job, MachineId, Probe};
 use crate::wire::Argv;
+use crate::{Input, Job, MachineId, Probe};
 
 #[derive(Default)]
 pub(super) struct FencingChange<'a> {

@@ -3,10 +3,10 @@
 use super::Completer;
 use super::handover::Handover;
 use super::text::{has_drbd_resource, with_drbd_option};
-use crate::model::cluster::findings::failover::{FenceHandlers, handler_hangs};
-use crate::model::{DrbdName, Text, argv};
 use crate::completion::Part;
 use crate::inventory::ConfiguredResource;
+use crate::model::cluster::findings::failover::{FenceHandlers, handler_hangs};
+use crate::model::{DrbdName, Text, argv};
 use crate::plan::storage::HANDLER;
 use crate::{Input, Job, Machine, MachineId};
 

@@ -5,16 +5,16 @@
 mod steps;
 
 use super::Completer;
+use crate::completion::Part;
+use crate::facts::{Mount, PathContent};
+use crate::inventory::ConfiguredResource;
 use crate::model::DrbdName;
 use crate::model::tools::cib::CibElement;
 use crate::model::tools::known_agents::KnownAgent;
 use crate::observe::setup::{constraints_between, is_pending, mount_of, with_agent};
-use crate::completion::Part;
-use crate::facts::{Mount, PathContent};
-use crate::inventory::ConfiguredResource;
 use crate::os::Need;
 use crate::plan::Level;
-use crate::spec::{Volume, is_system_unit, network_flaw, Net};
+use crate::spec::{Net, Volume, is_system_unit, network_flaw};
 use crate::{Job, MachineId};
 
 /// The users of a mount that its agent cannot kill: the name in the report, what it is, and the fix.

@@ -1,12 +1,12 @@
 //! The states in which a cluster is not completed.
 
 use super::is_stopped_midway;
+use crate::adoption_obstacle;
+use crate::inventory::{MachineInventory, unmanages};
 use crate::model::argv;
 use crate::model::tools::cib::{CibElement, parse_bool};
 use crate::model::tools::run_mark::RUN_MARK;
 use crate::observe::setup::HANDOVER_SET;
-use crate::adoption_obstacle;
-use crate::inventory::{MachineInventory, unmanages};
 use crate::plan::{Level, Planner, checks, objections};
 
 /// Returns the configuration; `None`: nothing may be done.

@@ -5,12 +5,12 @@
 use std::collections::BTreeSet;
 
 use super::{Completer, Outline, is_stopped_midway};
+use crate::completion::Part;
+use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::setup::{failed_start, is_harm, stray_node};
 use crate::model::tools::cib::CibElement;
 use crate::model::{Finding, Fix, ResourceId, Rule};
-use crate::model::cluster::findings::Severity;
 use crate::observe::fence_setup;
-use crate::completion::Part;
 use crate::plan::{Level, Planner, Section, adopted};
 
 /// A part that is left out, because the cluster would have this problem with it.

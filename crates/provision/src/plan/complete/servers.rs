@@ -2,12 +2,12 @@
 
 use super::edits::{in_place, outline};
 use super::{Completer, REPAIR_FIRST};
+use crate::Job;
+use crate::completion::Part;
 use crate::model::tools::chain::{MissingTie, Omission};
 use crate::model::tools::cib::CibXml;
 use crate::model::{ResourceId, argv};
 use crate::observe::fence_setup;
-use crate::Job;
-use crate::completion::Part;
 use crate::plan::service::resources::role_names;
 use crate::plan::{adopted, cib};
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
+use crate::Sbd;
 use crate::model::NodeName;
 use crate::model::tools::cib::CibElement;
 use crate::model::tools::fencing::call::HOST_ARGUMENT;
@@ -13,7 +14,6 @@ use crate::observe::fence_setup;
 use crate::observe::setup::plugs::DeviceReader;
 use crate::plan::{Level, Planner};
 use crate::spec::{Agent, Secret, Value};
-use crate::Sbd;
 
 /// The time to turn off a node, in seconds.
 const POWER_OFF: u32 = 5;

@@ -6,7 +6,7 @@ use super::{Guest, first_new, host, installer, login, storage, unfinished};
 use crate::facts::PathContent;
 use crate::medium::other_architecture;
 use crate::plan::{Level, Planner, Section};
-use crate::spec::{Spec, network_flaw, Net};
+use crate::spec::{Net, Spec, network_flaw};
 use crate::{MachineId, Machines, Medium, Probe, pool};
 
 /// The fix if a libvirt host cannot be read.

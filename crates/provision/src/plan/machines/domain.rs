@@ -1,10 +1,10 @@
 //! The description of a machine for libvirt.
 
 use super::{DataDisk, Guest};
+use crate::Machines;
 use crate::format::MACHINE_METADATA;
 use crate::pool::{data, seed, system};
-use crate::spec::{Spec, Node};
-use crate::Machines;
+use crate::spec::{Node, Spec};
 
 /// The XML namespace of hatui's metadata.
 pub(super) const NAMESPACE: &str = "https://hatui.dev/provision";

@@ -6,8 +6,8 @@ use super::{Guest, Planner, checks};
 use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::plan::Level;
 use crate::plan::fencing::{KEY, PUBLIC_KEY};
-use crate::{Host, Input, Job, MachineId, Probe};
 use crate::wire::Argv;
+use crate::{Host, Input, Job, MachineId, Probe};
 
 /// The program on the host that answers `fence_virsh`, and that adds and removes keys.
 const PROGRAM: &str = include_str!("fence.sh");

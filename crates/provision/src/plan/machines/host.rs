@@ -1,9 +1,9 @@
 //! What a libvirt host needs beside libvirt, so that new machines start and can fence each other.
 
 use super::{Guest, checks};
+use crate::Host;
 use crate::facts::{ClosedFolder, LoginObstacle};
 use crate::plan::{Level, Planner, Section, fencing};
-use crate::Host;
 use crate::spec::Node;
 use crate::wire::Argv;
 

@@ -7,9 +7,9 @@ use serde_json::{Map, Value, json};
 use super::{Guest, Planner, checks, host, iso, layers, seed, unfinished, virsh};
 use crate::facts::{Installer, PathContent};
 use crate::plan::{Level, mirror};
-use crate::spec::{PackageAccess, Net};
-use crate::{Host, Input, Job, MachineId, Machines, Medium};
+use crate::spec::{Net, PackageAccess};
 use crate::wire::Argv;
+use crate::{Host, Input, Job, MachineId, Machines, Medium};
 
 const PATH: &str = "/etc/hatui/install-image";
 

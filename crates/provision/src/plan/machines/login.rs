@@ -5,8 +5,8 @@
 use super::checks::label;
 use crate::plan::files::marker_path;
 use crate::plan::{Level, Planner};
-use crate::{Host, Input, Job};
 use crate::wire::Argv;
+use crate::{Host, Input, Job};
 
 impl Host {
     /// The user as whom hatui works, and as whom the nodes log in for fencing.

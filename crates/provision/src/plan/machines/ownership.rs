@@ -4,7 +4,7 @@ use core::net::IpAddr;
 
 use super::{Guest, domain, virsh};
 use crate::plan::{Level, Planner, identity};
-use crate::spec::{Spec, Node};
+use crate::spec::{Node, Spec};
 use crate::{Facts, Input, MachineId, Probe};
 
 /// The id of the cluster in the metadata of the machine of a node.

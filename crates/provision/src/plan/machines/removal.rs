@@ -2,7 +2,7 @@
 
 use super::{Guest, checks, domain, fencing, installer, unfinished};
 use crate::plan::{Level, Planner};
-use crate::spec::{Spec, Node};
+use crate::spec::{Node, Spec};
 use crate::{Facts, Job, Probe, pool};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.

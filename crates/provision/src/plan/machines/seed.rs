@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use serde_json::json;
 
 use super::{Guest, domain, iso};
-use crate::{Input, NewKeys};
 use crate::spec::Net;
+use crate::{Input, NewKeys};
 
 /// The size of a seed in bytes. It is constant, so that an unfinished one can be written again.
 pub(super) const SIZE: usize = 256 << 10;

@@ -4,8 +4,8 @@
 
 use super::{Guest, layers, login};
 use crate::plan::{Level, Planner, survival};
-use crate::{Job, MachineId, pool};
 use crate::wire::sha256_hex;
+use crate::{Job, MachineId, pool};
 
 /// Renames a file of a pool. libvirt has no command for that.
 const RENAME: &str = r#"test ! -e "$2" && mv -- "$1" "$2" && virsh -c qemu:///system pool-refresh "$3""#;
@@ -75,12 +75,7 @@ impl Guest<'_> {
 }
 
 /// Deletes the old disks of a copy that is complete, or will be after the steps `synced`, and names those that are kept.
-pub(in crate::plan) fn delete_set_aside(
-    planner: &mut Planner<'_>,
-    node_index: usize,
-    volume: &str,
-    synced: &[usize],
-) {
+pub(in crate::plan) fn delete_set_aside(planner: &mut Planner<'_>, node_index: usize, volume: &str, synced: &[usize]) {
     let Some(guest) = Guest::of(planner.spec, planner.facts, &planner.spec.nodes[node_index]) else { return };
     for file in guest.disks_aside(volume) {
         if file.starts_with(&pool::kept_prefix(guest.name, volume)) || survival::keeps_old_disks(planner) {

@@ -5,8 +5,8 @@ use core::time::Duration;
 use super::{DataDisk, Guest, expected_disk};
 use crate::plan::disks::gib;
 use crate::plan::{Level, Planner};
-use crate::{Disk, Job, MachineId, pool};
 use crate::wire::Argv;
+use crate::{Disk, Job, MachineId, pool};
 
 /// Copies an image to a volume of a size. The volume gets its name only when it is complete.
 const COPY: &str = r#"umask 077; new=$3.hatui-new; trap 'rm -f "$new"' EXIT

@@ -3,9 +3,9 @@
 
 use core::net::IpAddr;
 
+use crate::Machine;
 use crate::model::tools::cib::CibXml;
 use crate::model::tools::known_agents::KnownAgent;
-use crate::Machine;
 use crate::plan::{Planner, cib};
 use crate::spec::Volume;
 
@@ -21,10 +21,7 @@ pub(crate) fn card_for(machine: &Machine, address: IpAddr) -> Option<&str> {
 
 /// The names of the nodes with a copy, each with its card for the service address; `None`: no monitor is needed, because a node
 /// without that card would be fenced.
-pub(in crate::plan) fn monitored<'p>(
-    planner: &'p Planner<'_>,
-    volume: &Volume,
-) -> Option<Vec<(&'p str, &'p str)>> {
+pub(in crate::plan) fn monitored<'p>(planner: &'p Planner<'_>, volume: &Volume) -> Option<Vec<(&'p str, &'p str)>> {
     let address = volume.service.address.filter(|_| planner.upgrades())?.address;
     let card = |index: &usize| {
         let (node, machine) = (&planner.spec.nodes[*index], &planner.machines[*index]);

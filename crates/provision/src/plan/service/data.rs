@@ -8,14 +8,14 @@ use std::path::Path;
 
 use super::source::{self, copy_marker, is_from_package, new_packages_marker, packages_marker_prefix};
 use super::{cib_part_name, files, users};
-use crate::model::tools::cib::CibXml;
 use crate::facts::{Directory, PathContent};
 use crate::kinds::{self, DataDirectory, Kind};
+use crate::model::tools::cib::CibXml;
 use crate::plan::files::marker_path;
 use crate::plan::{Level, Planner, cib};
 use crate::spec::Volume;
-use crate::{Job, MachineId};
 use crate::wire::Argv;
+use crate::{Job, MachineId};
 
 /// How many KiB are copied and verified in a second, for the estimate.
 const COPY_RATE: u64 = 20 * 1024;

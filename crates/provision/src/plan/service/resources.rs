@@ -1,10 +1,10 @@
 //! The XML of a service: the replicated volume, and a group with its file system, address and units.
 
 use super::{card, mount_point};
+use crate::kinds::{DataDirectory, Kind, Timeouts};
 use crate::model::Version;
 use crate::model::tools::cib::{CibXml, SetKind};
 use crate::model::tools::known_agents::KnownAgent;
-use crate::kinds::{DataDirectory, Kind, Timeouts};
 use crate::plan::Task;
 use crate::plan::{Planner, cib, module, resource_file, storage};
 use crate::spec::{Net, Volume};
@@ -88,12 +88,7 @@ fn with_members(planner: &Planner<'_>, volume: &Volume, members: Vec<CibXml>) ->
     ])
 }
 
-pub(in crate::plan) fn drbd_clone(
-    planner: &Planner<'_>,
-    volume: &Volume,
-    promoted: &str,
-    unpromoted: &str,
-) -> CibXml {
+pub(in crate::plan) fn drbd_clone(planner: &Planner<'_>, volume: &Volume, promoted: &str, unpromoted: &str) -> CibXml {
     // After a kernel update without the module, the start then fails with a clear reason.
     let required = storage::uses_drbd9(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
     let is_refused = required.is_some() && planner.machines.iter().any(module::agent_refuses_new_modules);

@@ -1,9 +1,9 @@
 //! Which data a service begins with: that of a node, or that of the volume. Where several have some, the operator chooses.
 
 use super::data::{is_in_use, local, mounted_on, on_volume};
-use crate::model::units::{joined, size};
 use crate::facts::{Directory, PathContent};
 use crate::kinds::DataDirectory;
+use crate::model::units::{joined, size};
 use crate::plan::{Level, Planner};
 use crate::spec::{DataSource, Volume};
 

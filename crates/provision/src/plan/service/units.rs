@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::data;
-use crate::model::tools::chain::known_data_directory;
-use crate::model::units::joined;
 use crate::kinds::settings::NeededSetting;
 use crate::kinds::{self, Kind};
+use crate::model::tools::chain::known_data_directory;
+use crate::model::units::joined;
 use crate::plan::{Level, Planner, cib};
 use crate::spec::{Volume, is_system_unit};
-use crate::{Input, Job, Machine, MachineId};
 use crate::wire::Argv;
+use crate::{Input, Job, Machine, MachineId};
 
 /// The fix for a unit of PostgreSQL.
 const USE_KIND: &str = "in place of the unit: kind = \"postgresql\"";

@@ -4,8 +4,8 @@ use core::time::Duration;
 
 use crate::plan::{Level, Planner, resource_file};
 use crate::spec::Volume;
-use crate::{Job, MachineId};
 use crate::wire::Argv;
+use crate::{Job, MachineId};
 
 /// Succeeds if the copies are connected and all UpToDate.
 const IS_IN_SYNC: &str =

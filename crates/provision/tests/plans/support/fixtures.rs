@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui_provision::spec::{Spec, Net};
+use hatui_provision::spec::{Net, Spec};
 use hatui_provision::{Address, Disk, Drbd, Facts, File, Host, Input, KeyPair, Machine, NewKeys, Probe, Unit};
 use proptest::test_runner::{Config as ProptestConfig, RngSeed};
 

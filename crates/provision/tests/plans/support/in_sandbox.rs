@@ -5,7 +5,7 @@ use std::process::{Child, Stdio};
 
 use hatui_base::wire::{Argv, Stamp};
 use hatui_provision::spec::Spec;
-use hatui_provision::{Job, Machine, read_machine, step_argv, facts_argv};
+use hatui_provision::{Job, Machine, facts_argv, read_machine, step_argv};
 use hatui_test_harness::Sandbox;
 
 pub(crate) const NONCE: &str = "0123456789abcdef";

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use hatui_base::wire::Stamp;
 use hatui_provision::spec::Spec;
-use hatui_provision::{Facts, Input, Level, Machine, Plan, Probe, read_host, read_machine, plan};
+use hatui_provision::{Facts, Input, Level, Machine, Plan, Probe, plan, read_host, read_machine};
 
 use super::fixtures::{EXISTING, blank, facts, host};
 use super::in_sandbox::NONCE;

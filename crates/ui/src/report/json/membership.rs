@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::node_name;
-use crate::model::{Cluster, LinkState, NodeName, QuorumStatus, Voter, LinkRow, Partition};
+use crate::model::{Cluster, LinkRow, LinkState, NodeName, Partition, QuorumStatus, Voter};
 
 pub(super) fn quorum(cluster: &Cluster, quorum: &QuorumStatus, fresh: bool) -> Value {
     let reporter = cluster.views().values().find(|view| view.quorum.as_ref().is_some_and(|own| own.value == *quorum));

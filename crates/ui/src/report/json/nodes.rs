@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::model::units::millis;
-use crate::model::{Cluster, ConnectionError, Feed, Freshness, Member, NodeKind, Text, View, NodeConnection, NodeRow};
+use crate::model::{Cluster, ConnectionError, Feed, Freshness, Member, NodeConnection, NodeKind, NodeRow, Text, View};
 use crate::text::clock::rfc3339;
 use crate::wire::Stamp;
 

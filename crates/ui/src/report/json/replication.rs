@@ -3,7 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::model::tools::copies::{CommitWait, CopySet, DataCopy};
-use crate::model::{Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};
+use crate::model::{
+    Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy,
+};
 use crate::text::clock::rfc3339;
 
 pub(super) fn replication(cluster: &Cluster) -> Value {

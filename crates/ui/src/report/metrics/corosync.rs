@@ -1,7 +1,7 @@
 //! Votes and links.
 
 use super::{Exposition, families};
-use crate::model::{Link, LinkState, QuorumStatus, Text, View, LinkRow};
+use crate::model::{Link, LinkRow, LinkState, QuorumStatus, Text, View};
 
 pub(super) fn add_node(metrics: &mut Exposition<'_>, reporter: &Text, view: &View) {
     let quorum = view.quorum.as_ref().map(|quorum| &quorum.value);

@@ -1,7 +1,7 @@
 //! Replication, with DRBD 8.4 and 9.
 
 use super::{Exposition, families};
-use crate::model::{DiskState, DrbdName, DrbdResource, DrbdRole, Text, View, ReplicaSet};
+use crate::model::{DiskState, DrbdName, DrbdResource, DrbdRole, ReplicaSet, Text, View};
 
 pub(super) fn add_node(metrics: &mut Exposition<'_>, reporter: &Text, view: &View) {
     for (name, resource) in view.drbd.iter().flat_map(|status| &status.value.resources) {

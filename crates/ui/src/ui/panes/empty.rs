@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::app::Pane;
-use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, NodeName, Verdict, View, units};
 use crate::model::reports::observation::DrbdMode;
+use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, NodeName, Verdict, View, units};
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

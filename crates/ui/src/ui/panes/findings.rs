@@ -1,8 +1,8 @@
 //! The findings, the most severe first, and under each what follows from it.
 
 use crate::app::Row;
-use crate::model::{Cluster, Finding, FindingKey, Text, units};
 use crate::model::cluster::findings::Severity;
+use crate::model::{Cluster, Finding, FindingKey, Text, units};
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

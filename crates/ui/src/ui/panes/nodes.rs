@@ -3,7 +3,7 @@
 use super::widest;
 use crate::model::reports::machine::MachineUsage;
 use crate::model::reports::values::ValueSubject;
-use crate::model::{Feed, Freshness, NodeKind, NodeName, NodeState, units, NodeConnection, NodeRow};
+use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState, units};
 use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -2,7 +2,7 @@
 
 use super::folded;
 use crate::app::Subject;
-use crate::model::{Feed, LinkState, NodeName, QuorumStatus, units, LinkRow, Partition};
+use crate::model::{Feed, LinkRow, LinkState, NodeName, Partition, QuorumStatus, units};
 use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -3,7 +3,10 @@
 use super::{folded, widest};
 use crate::app::Subject;
 use crate::model::tools::copies::{CopyState, DataCopy};
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, NodeName, units, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};
+use crate::model::{
+    ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Equality, NodeName, ReplicaSet, ReplicaVolume,
+    Resync, VolumeCopy, units,
+};
 use crate::text::{Line, Tone, copy_lines, cut, first_fitting, labels};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use super::widest;
 use crate::app::{Row, Subject};
+use crate::model::claim::ClaimWord;
 use crate::model::tools::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::units::{count, joined};
-use crate::model::claim::ClaimWord;
 use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
 use crate::text::{Line, Tone, cut_middle, first_fitting};
 use crate::ui::scene::Scene;

@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Constraint, Layout, Rect};
 
-use crate::model::{ReplicaSet, NodeName, TRAFFIC_STEP, Traffic, units, LinkRow};
+use crate::model::{LinkRow, NodeName, ReplicaSet, TRAFFIC_STEP, Traffic, units};
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::widgets::time_chart::{ChartPoint, ChartSeries, MIN_CHART_HEIGHT, TimeChart};

@@ -5,7 +5,7 @@ use ratatui::layout::{Margin, Rect};
 
 use super::{NodeLane, at_most, put_centred, put_centred_lines};
 use crate::model::tools::copies::CopyRole;
-use crate::model::{DiskState, NodeName, units, DrbdConnection, ReplicaSet, Resync, VolumeCopy};
+use crate::model::{DiskState, DrbdConnection, NodeName, ReplicaSet, Resync, VolumeCopy, units};
 use crate::text::{Line, Tone, copy_lines, labels};
 use crate::ui::panes::{rates, replica_line};
 use crate::ui::scene::Scene;

@@ -6,7 +6,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{NodeLane, at_most, put_centred};
-use crate::model::{LinkState, LinkRow};
+use crate::model::{LinkRow, LinkState};
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -15,8 +15,8 @@ use super::widgets::frame::frame as draw_frame;
 use super::widgets::input::draw_input;
 use super::widgets::line::{after, columns, put, put_line, put_lines, width};
 use super::{Appearance, Theme};
-use crate::app::screen::MIN_SIZE;
 use crate::app::event::Hit;
+use crate::app::screen::MIN_SIZE;
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wizard::{DEMO_SPEED, DowntimeCounter, MAX_WIDTH, PictureSize, Wizard, WizardPage, WizardScreen};
 

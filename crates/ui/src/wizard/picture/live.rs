@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{ClusterPicture, PartState, PicturePart};
 use crate::app::{App, Presence};
-use crate::model::{LinkState, NodeState, NodeRow, ReplicaSet};
+use crate::model::{LinkState, NodeRow, NodeState, ReplicaSet};
 
 #[derive(Debug, Clone)]
 struct LiveNode {

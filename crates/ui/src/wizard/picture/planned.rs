@@ -2,8 +2,8 @@
 
 use super::{ClusterPicture, PartState, PictureNode, PicturePart};
 use crate::model::units::size;
-use crate::provision::{Medium, Probe};
 use crate::provision::draft::NodeDraft;
+use crate::provision::{Medium, Probe};
 use crate::wizard::answers::has_copy;
 use crate::wizard::fields::Field;
 use crate::wizard::{Wizard, WizardPage};

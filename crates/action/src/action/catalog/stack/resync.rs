@@ -4,7 +4,7 @@
 
 use super::{Expect, PlanDraft, RemarkLevel, ResyncAtStop, Situation, StackState, list};
 use crate::action::stack_state::stored_copies;
-use crate::model::{DiskState, DrbdName, Fix, NodeName, fix, own, ReplicaSet, VolumeCopy};
+use crate::model::{DiskState, DrbdName, Fix, NodeName, ReplicaSet, VolumeCopy, fix, own};
 
 pub(super) fn before_stop(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, at_stop: ResyncAtStop) {
     if at_stop == ResyncAtStop::Interrupt && replica.resyncs().any(|resync| !resync.state.is_congested()) {

@@ -2,7 +2,10 @@
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
 use crate::model::reports::observation::DrbdMode;
-use crate::model::{DrbdRole, FactKey, Feed, Freshness, Health, LinkState, NodeKind, NodeName, NodeState, PacemakerStatus, ResourceId, View, units, NodeConnection, NodeRow};
+use crate::model::{
+    DrbdRole, FactKey, Feed, Freshness, Health, LinkState, NodeConnection, NodeKind, NodeName, NodeRow, NodeState,
+    PacemakerStatus, ResourceId, View, units,
+};
 use crate::pages::failures::{failures, fence};
 use crate::text::clock::span;
 use crate::text::labels::{self, or_unknown, yes_no};

@@ -2,7 +2,7 @@
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, reported_by_nodes};
 use crate::model::units::{count, joined};
-use crate::model::{FactKey, QuorumStatus, Topic, Partition};
+use crate::model::{FactKey, Partition, QuorumStatus, Topic};
 use crate::text::labels::{self, or_unknown, yes_no};
 
 /// Writes the page of the votes.

@@ -6,7 +6,7 @@ use core::time::Duration;
 use super::{Line, PageBuilder, PageContext, Tone, finding_line, reported_by_nodes};
 use crate::app::Subject;
 use crate::model::tools::copies::CopySet;
-use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, units, ReplicaSet, ReplicaVolume};
+use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume, units};
 use crate::text::builder::{columns, padded};
 use crate::text::{copy_lines, labels};
 

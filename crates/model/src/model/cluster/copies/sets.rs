@@ -4,8 +4,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use crate::model::cluster::reducer::Cluster;
-use crate::model::state::replicas::ReplicaSet;
 use crate::model::state::VolumeCopy;
+use crate::model::state::replicas::ReplicaSet;
 use crate::model::tools::copies::answers::DatabaseAnswers;
 use crate::model::tools::copies::profiles::{self, CopyProfile, Election};
 use crate::model::tools::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};

@@ -1,8 +1,8 @@
 //! The sides of a split brain, and what each choice loses.
 
 use crate::model::cluster::reducer::Cluster;
-use crate::model::state::{CopyPair, DrbdConnection};
 use crate::model::state::replicas::{Equality, ReplicaSet, ReplicaVolume};
+use crate::model::state::{CopyPair, DrbdConnection};
 use crate::model::tools::drbd::generations::{Relation, compare};
 use crate::model::tools::drbd::replication::{DiskState, DrbdRole, Replication};
 use crate::model::tools::drbd::split::{Choice, CopyReport, Loss, SplitSide};

@@ -157,14 +157,7 @@ impl EventLog {
 
     fn push_lines(&mut self, lines: Vec<EventLine>, source: &NodeKey, at: Stamp) {
         for (subject, description, severity) in lines {
-            self.push(LogEvent {
-                at,
-                source: source.clone(),
-                subject,
-                description: description,
-                severity,
-                from_history: false,
-            });
+            self.push(LogEvent { at, source: source.clone(), subject, description, severity, from_history: false });
         }
     }
 }

@@ -16,8 +16,8 @@ pub(crate) use copy::StoredVolume;
 pub use copy::{DrbdFile, StoredCopy, threshold};
 pub(crate) use database::{ControlData, CopyMarks, StoredDatabase, VetoAttribute};
 pub use database::{NewestCopy, StoredCopies};
-pub use forecast::{ForecastQuestion, StartedCluster};
 pub(crate) use forecast::Forecasts;
+pub use forecast::{ForecastQuestion, StartedCluster};
 
 use std::collections::BTreeMap;
 

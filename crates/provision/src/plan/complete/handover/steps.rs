@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::{Handover, MountResource};
+use crate::completion::Part;
 use crate::model::argv;
 use crate::model::tools::cib::{CibXml, SetKind};
 use crate::model::tools::known_agents::KnownAgent;
 use crate::model::units::joined;
 use crate::observe::setup::{HANDOVER_SET, is_pending};
-use crate::completion::Part;
 use crate::plan::cib;
 use crate::plan::complete::Completer;
 use crate::plan::complete::edits::outline;

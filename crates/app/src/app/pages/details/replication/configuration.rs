@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::grid;
-use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, Text, units, ReplicaSet};
+use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, Text, units};
 use crate::text::builder::cut;
 use crate::text::{Line, PageBuilder, Tone};
 

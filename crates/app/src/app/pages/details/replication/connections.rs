@@ -3,7 +3,9 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::model::{ConnectionState, NodeName, PeerVolume, Replication, units, CopyPair, DrbdConnection, ReplicaSet, Resync};
+use crate::model::{
+    ConnectionState, CopyPair, DrbdConnection, NodeName, PeerVolume, ReplicaSet, Replication, Resync, units,
+};
 use crate::text::builder::{columns, cut_middle, padded};
 use crate::text::clock::span;
 use crate::text::{Line, PageBuilder, PageContext, Tone, labels};

@@ -3,7 +3,7 @@
 use core::cmp::Reverse;
 
 use super::grid;
-use crate::model::{PeerVolume, Traffic, units, CopyPair, DrbdConnection, ReplicaSet};
+use crate::model::{CopyPair, DrbdConnection, PeerVolume, ReplicaSet, Traffic, units};
 use crate::text::builder::{columns, cut_middle};
 use crate::text::{PageBuilder, PageContext, Tone};
 

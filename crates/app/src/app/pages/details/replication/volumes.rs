@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::grid;
-use crate::model::{DiskState, DrbdRole, NodeName, units, ReplicaSet, ReplicaVolume, VolumeCopy};
+use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy, units};
 use crate::text::builder::{columns, cut, cut_middle};
 use crate::text::{PageBuilder, Tone, labels};
 
