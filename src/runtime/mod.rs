@@ -18,7 +18,6 @@ mod background;
 pub(crate) mod backoff;
 pub(crate) mod backup_file;
 mod client;
-mod clipboard;
 pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod crash;

@@ -8,6 +8,7 @@ use std::io::{self, Stdout, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
+use crossterm::clipboard::CopyToClipboard;
 use crossterm::cursor::{Hide, Show};
 use crossterm::event::{DisableBracketedPaste, DisableMouseCapture, EnableBracketedPaste, EnableMouseCapture};
 use crossterm::terminal::{
@@ -136,8 +137,11 @@ pub(super) async fn frame_taken() -> io::Result<()> {
     output_queue::take_error().map_or(Ok(()), Err)
 }
 
+/// Copies through OSC 52, which also works over ssh. A terminal without it ignores the sequence.
 pub(super) fn copy(text: &str) -> io::Result<()> {
-    output_queue::write(Stream::Output, super::clipboard::sequence(Outgoing::of(text).as_str()).as_bytes())
+    let mut sequence = Vec::new();
+    queue!(sequence, CopyToClipboard::to_clipboard_from(Outgoing::of(text).as_bytes()))?;
+    output_queue::write(Stream::Output, &sequence)
 }
 
 fn clear(terminal: &mut Terminal<CrosstermBackend<impl Write>>) -> io::Result<()> {

@@ -4,7 +4,8 @@
 
 use std::borrow::Cow;
 
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_truncate::UnicodeTruncateStr as _;
+use unicode_width::UnicodeWidthStr;
 
 use super::fit::{BlockStart, FittedPage, Importance, RankedRow, TerminalSize, fit};
 use super::{Line, Tone};
@@ -78,17 +79,8 @@ pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
     if is_plain(text.get(..=width.min(text.len())).unwrap_or(text)) {
         return text.split_at_checked(width).unwrap_or((text, ""));
     }
-    let (mut end, mut used) = (0, 0);
-    for (count, (at, c)) in text.char_indices().enumerate() {
-        let own = UnicodeWidthChar::width(c).unwrap_or(0);
-        let next = at + c.len_utf8();
-        // A character without a width can change the width of the one before it: then the whole piece is measured.
-        let whole = if own == 0 { text.get(..next).map_or(used, columns) } else { used + own };
-        if whole > width || count >= width.max(1).saturating_mul(MAX_CHARS_PER_COLUMN) {
-            break;
-        }
-        (end, used) = (next, whole);
-    }
+    let limit = text.char_indices().nth(most_characters(width)).map_or(text.len(), |(at, _)| at);
+    let end = text.get(..limit).unwrap_or(text).unicode_truncate(width).0.len();
     text.split_at_checked(end).unwrap_or((text, ""))
 }
 
@@ -121,9 +113,12 @@ pub(crate) fn cut_front(text: &str, width: usize) -> String {
 
 /// The longest end of `text` that fits into `width` columns.
 fn tail(text: &str, width: usize) -> &str {
-    let starts = text.char_indices().rev().take(width.max(1).saturating_mul(MAX_CHARS_PER_COLUMN)).map(|(at, _)| at);
-    let fitting = starts.take_while(|at| text.get(*at..).is_some_and(|end| columns(end) <= width));
-    fitting.last().and_then(|at| text.get(at..)).unwrap_or("")
+    let limit = text.char_indices().nth_back(most_characters(width) - 1).map_or(0, |(at, _)| at);
+    text.get(limit..).unwrap_or(text).unicode_truncate_start(width).0
+}
+
+fn most_characters(width: usize) -> usize {
+    width.max(1).saturating_mul(MAX_CHARS_PER_COLUMN)
 }
 
 /// `content` in exactly `width` columns: cut, or padded with spaces.

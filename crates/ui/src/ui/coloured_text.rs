@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use anstyle::{Ansi256Color, AnsiColor, Effects};
 use ratatui::style::{Color, Modifier, Style};
 
 use super::Theme;
@@ -15,36 +16,33 @@ pub fn coloured_text(lines: &[Line], theme: Theme) -> Outgoing {
         for (tone, piece) in &line.0 {
             // Only the colours of the theme may stay.
             let piece = Outgoing::of(piece);
-            let piece = piece.as_str();
-            let codes = codes(theme.tone(*tone));
-            if codes.is_empty() {
-                text.push_str(piece);
-            } else {
-                let _ = write!(text, "\x1b[{}m{piece}\x1b[0m", codes.join(";"));
-            }
+            let style = ansi_style(theme.tone(*tone));
+            let _ = write!(text, "{style}{}{style:#}", piece.as_str());
         }
         text.push('\n');
     }
     Outgoing::coloured(&text)
 }
 
-/// The SGR parameters of a style.
-fn codes(style: Style) -> Vec<String> {
-    const FOREGROUND: usize = 30;
-    const BACKGROUND: usize = 40;
-    let mut codes = Vec::new();
-    codes.extend(style.add_modifier.contains(Modifier::BOLD).then(|| "1".to_owned()));
-    codes.extend(style.add_modifier.contains(Modifier::DIM).then(|| "2".to_owned()));
-    codes.extend(style.fg.and_then(|colour| colour_code(colour, FOREGROUND)));
-    codes.extend(style.bg.and_then(|colour| colour_code(colour, BACKGROUND)));
-    codes
+fn ansi_style(style: Style) -> anstyle::Style {
+    let effects = Effects::new()
+        .set(Effects::BOLD, style.add_modifier.contains(Modifier::BOLD))
+        .set(Effects::DIMMED, style.add_modifier.contains(Modifier::DIM));
+    anstyle::Style::new().effects(effects).fg_color(style.fg.and_then(ansi_colour)).bg_color(style.bg.and_then(ansi_colour))
 }
 
-fn colour_code(colour: Color, base: usize) -> Option<String> {
-    use Color::{Black, Blue, Cyan, Gray, Green, Magenta, Red, Yellow};
-    if let Color::Indexed(index) = colour {
-        return Some(format!("{};5;{index}", base + 8));
-    }
-    let offset = [Black, Red, Green, Yellow, Blue, Magenta, Cyan, Gray].iter().position(|basic| *basic == colour)?;
-    Some((base + offset).to_string())
+fn ansi_colour(colour: Color) -> Option<anstyle::Color> {
+    let basic = match colour {
+        Color::Indexed(index) => return Some(Ansi256Color(index).into()),
+        Color::Black => AnsiColor::Black,
+        Color::Red => AnsiColor::Red,
+        Color::Green => AnsiColor::Green,
+        Color::Yellow => AnsiColor::Yellow,
+        Color::Blue => AnsiColor::Blue,
+        Color::Magenta => AnsiColor::Magenta,
+        Color::Cyan => AnsiColor::Cyan,
+        Color::Gray => AnsiColor::White,
+        _ => return None,
+    };
+    Some(basic.into())
 }
