@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::edit_input::commands_in;
-use super::user_file::read_bytes;
+use super::user_file::{PRIVATE, read_bytes, write_at_once};
 use crate::edit::prepare::LocalAnswer;
 use crate::input;
 use crate::observe::read_cib;
@@ -42,16 +42,16 @@ pub(super) fn read(path: &str, may_be_commands: bool) -> LocalAnswer {
             let fix = "use a file of `hatui config backup` or `cibadmin -Q`; for commands, `hatui edit FILE`";
             LocalAnswer::Failed { cause: format!("{path} is no backup: it has no XML"), fix }
         }
-        Err(_) => {
-            let fix = "from an archive of `pcs config backup`, unpack cib.xml";
-            LocalAnswer::Failed { cause: format!("{path} is no backup: it is not a text file"), fix }
+        Err(cause) => {
+            let fix = "save a text as UTF-8; from an archive of `pcs config backup`, unpack cib.xml";
+            LocalAnswer::Failed { cause: format!("{path} is not a text file: {cause}"), fix }
         }
     }
 }
 
 /// Creates a file that only its owner can read. It fails if the name exists, also as a link.
 pub(crate) fn create(path: &Path, text: &Outgoing) -> std::io::Result<()> {
-    let mut file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
+    let mut file = File::options().write(true).create_new(true).mode(PRIVATE).open(path)?;
     file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).inspect_err(|_| drop(std::fs::remove_file(path)))
 }
 
@@ -60,7 +60,5 @@ pub(crate) fn overwrite(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     if path.symlink_metadata().is_ok_and(|found| !found.is_file()) {
         return Err(Error::new(ErrorKind::InvalidInput, "it is a link, a directory or a device"));
     }
-    let new = super::user_file::temporary_name(path);
-    create(&new, text)?;
-    std::fs::rename(&new, path).inspect_err(|_| drop(std::fs::remove_file(&new)))
+    write_at_once(path, text.as_bytes(), PRIVATE)
 }

@@ -8,7 +8,7 @@ mod edits;
 mod lines;
 mod writer;
 
-use std::io::{self, Write};
+use std::io::{self};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -19,6 +19,7 @@ use tokio::task::JoinHandle;
 use lines::{AUDIT, JOURNAL, LineFile, TIMES};
 pub(crate) use writer::PendingWrite;
 
+use super::user_file::{PRIVATE, write_at_once};
 use crate::action::journal::JournalEntry;
 use crate::format::NewerFormat;
 use crate::session::{Audit, ClusterEvent, DurationRecord};
@@ -148,19 +149,16 @@ impl StateDir {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
             Err(error) => return Err(error),
         };
-        let new = directory.join("journal.new");
-        let mut file = private_file(&new)?;
-        file.set_len(0)?;
+        let mut kept = Vec::new();
         for line in bytes.split(|byte| *byte == b'\n').filter(|line| !line.is_empty()) {
             // Damaged lines and those of a later release are kept.
             if JOURNAL.parse::<JournalLine>(line).is_some_and(|line| line.entry == *undone) {
                 continue;
             }
-            file.write_all(line)?;
-            file.write_all(b"\n")?;
+            kept.extend_from_slice(line);
+            kept.push(b'\n');
         }
-        file.sync_all()?;
-        std::fs::rename(new, path)
+        write_at_once(&path, &kept, PRIVATE)
     }
 
     /// The name of this session. The first call creates its lock.

@@ -12,6 +12,9 @@ use crate::secrets::Outgoing;
 /// The largest cluster file or `clusters.toml`, in bytes.
 const MAX_TEXT: u64 = 512 << 10;
 
+/// The mode of a file that only its owner can read.
+pub(super) const PRIVATE: u32 = 0o600;
+
 /// Why a file cannot be used.
 #[derive(Debug)]
 pub(crate) struct FileError {
@@ -46,45 +49,41 @@ pub(crate) fn read_text(path: &Path) -> Result<String, FileError> {
     })
 }
 
-/// The name under which a file is written before it replaces the old one.
-pub(super) fn temporary_name(path: &Path) -> std::path::PathBuf {
-    path.with_added_extension(format!("{}.new", std::process::id()))
+/// Puts a file with this content and mode in place of `path`, and follows no link there. A crash leaves the old file or the new one.
+pub(super) fn write_at_once(path: &Path, content: &[u8], mode: u32) -> std::io::Result<()> {
+    let folder = path.parent().unwrap_or(path);
+    let mut file = tempfile::Builder::new().prefix(".hatui-").suffix(".new").tempfile_in(folder)?;
+    file.write_all(content)?;
+    file.as_file().set_permissions(std::fs::Permissions::from_mode(mode))?;
+    // Without the sync, the new name can reach the disk before the content, and a crash leaves an empty file.
+    file.as_file().sync_all()?;
+    file.persist(path)?;
+    Ok(())
 }
 
 /// Opens a file for writing. A new one is only for its owner, because it can have the parameters of fence devices.
 pub(crate) fn private() -> std::fs::OpenOptions {
     let mut options = std::fs::File::options();
-    options.write(true).create(true).truncate(true).mode(0o600);
+    options.write(true).create(true).truncate(true).mode(PRIVATE);
     options
 }
 
-/// Replaces the text of a file, or creates a private one. Its permissions and a link to it stay. A crash leaves the old file or the
-/// new one.
+/// Replaces the text of a file, or creates a private one. Its permissions and a link to it stay.
 pub(crate) fn replace(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     let path = start_folder::resolve(path);
     let path = path.canonicalize().unwrap_or(path);
-    let new = temporary_name(&path);
-    if path.exists() {
-        std::fs::copy(&path, &new)?;
+    let Ok(old) = path.metadata() else { return write_at_once(&path, text.as_bytes(), PRIVATE) };
+    if !old.is_file() {
+        return Err(std::io::Error::new(ErrorKind::InvalidInput, "it is a directory or a device"));
     }
-    let mut file = private().open(&new)?;
-    // Without the sync, the new name can reach the disk before the text, and a crash leaves an empty file.
-    file.write_all(text.as_bytes())
-        .and_then(|()| file.sync_all())
-        .and_then(|()| std::fs::rename(&new, &path))
-        .inspect_err(|_| drop(std::fs::remove_file(&new)))
+    // A rename would replace a file that its owner has protected.
+    rustix::fs::access(&path, rustix::fs::Access::WRITE_OK)?;
+    write_at_once(&path, text.as_bytes(), old.permissions().mode())
 }
 
 /// Replaces a file that other users read at any moment. Others may write to its directory, so no link is followed.
 pub(crate) fn publish(path: &Path, text: &Outgoing) -> std::io::Result<()> {
-    let path = &start_folder::resolve(path);
-    let new = temporary_name(path);
-    let _ = std::fs::remove_file(&new);
-    let mut file = std::fs::File::create_new(&new)?;
-    file.write_all(text.as_bytes())
-        .and_then(|()| file.set_permissions(std::fs::Permissions::from_mode(0o644)))
-        .and_then(|()| std::fs::rename(&new, path))
-        .inspect_err(|_| drop(std::fs::remove_file(&new)))
+    write_at_once(&start_folder::resolve(path), text.as_bytes(), 0o644)
 }
 
 #[cfg(test)]
@@ -102,6 +101,17 @@ mod tests {
         assert_eq!(written_mode(), 0o600);
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o640)).unwrap();
         assert_eq!(written_mode(), 0o640);
+    }
+
+    #[test]
+    fn protected_file_and_socket_are_not_replaced() {
+        let folder = hatui_test_harness::TempFolder::new("protected");
+        let (socket, file) = (folder.join("socket"), folder.join("cluster.toml"));
+        drop(std::os::unix::net::UnixListener::bind(&socket).unwrap());
+        assert!(replace(&socket, &Outgoing::of("new")).is_err());
+        std::fs::write(&file, "old").unwrap();
+        std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o444)).unwrap();
+        assert_eq!(replace(&file, &Outgoing::of("new")).is_ok(), rustix::process::geteuid().is_root());
     }
 
     #[test]
