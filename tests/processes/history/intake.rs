@@ -131,11 +131,24 @@ fn zip_zstd_and_utf16_are_known_by_their_content() {
     let log = failure_after("2021-12-17T08:03:32Z a");
     let frames: Vec<u8> =
         log.as_bytes().chunks(60).flat_map(|part| compress_to_vec(part, CompressionLevel::Fastest)).collect();
-    for content in [zipped(&frames), frames, log.encode_utf16().flat_map(u16::to_le_bytes).collect()] {
+    let utf16: Vec<u8> = format!("\u{feff}{log}\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let cut = utf16[..utf16.len() - 1].to_vec();
+    write(&home, "unmarked", &utf16[2..]);
+    let refusal = run(&home, "history|--from|unmarked", "");
+    assert!(refusal.err.contains("as UTF-8"), "{}", refusal.err);
+    for content in [zipped(&frames), frames, utf16, cut] {
         write(&home, "file", &content);
         assert_failure_found(&run(&home, "history|--json|--from|file", ""), "file");
         assert_failure_found(&run(&home, "history|--json|--from|-", content), "standard input");
     }
+}
+
+#[test]
+fn damage_in_a_cib_is_an_error_with_its_line() {
+    let home = Home::new("intake-damaged");
+    write(&home, "cib.xml", b"<cib>\n<configuration>\n<resources description='B\xfcro'/>\n</configuration>\n</cib>\n");
+    let output = run(&home, "config|--from|cib.xml", "");
+    assert!(output.code != 0 && output.err.contains("damaged character in its line 3"), "{}", output.err);
 }
 
 #[test]

@@ -1,56 +1,52 @@
-//! The text of a file as editors save it: UTF-8 with or without a byte order mark, UTF-16 or UTF-32.
+//! The text of a file as editors save it: UTF-8, or UTF-16 with a byte order mark.
 
-/// The text of these bytes. The error says where they are none, and what to do.
+/// The text of these bytes. The error says where they are none.
 pub fn decode(bytes: &[u8]) -> Result<String, String> {
-    let text = match bytes {
-        [0xff, 0xfe, 0, 0, rest @ ..] => utf32(rest, u32::from_le_bytes)?,
-        [0, 0, 0xfe, 0xff, rest @ ..] => utf32(rest, u32::from_be_bytes)?,
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes)?,
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes)?,
-        [1..=255, 0, ..] => utf16(bytes, u16::from_le_bytes)?,
-        [0, 1..=255, ..] => utf16(bytes, u16::from_be_bytes)?,
-        _ => String::from_utf8(bytes.to_vec()).map_err(|error| {
-            let line = bytes[..error.utf8_error().valid_up_to()].split(|byte| *byte == b'\n').count();
-            format!("line {line} is not UTF-8")
-        })?,
-    };
-    Ok(text.strip_prefix('\u{feff}').unwrap_or(&text).to_owned())
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
-    let (pairs, rest) = bytes.as_chunks();
-    let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-    String::from_utf16(&units)
-        .ok()
-        .filter(|_| rest.is_empty())
-        .ok_or_else(|| "it is neither UTF-8 nor UTF-16".to_owned())
-}
-
-fn utf32(bytes: &[u8], unit: fn([u8; 4]) -> u32) -> Result<String, String> {
-    let (units, rest) = bytes.as_chunks();
-    let text: Option<String> = units.iter().copied().map(unit).map(char::from_u32).collect();
-    text.filter(|_| rest.is_empty()).ok_or_else(|| "it begins as UTF-32, but is damaged".to_owned())
+    let (text, encoding, is_damaged) = encoding_rs::UTF_8.decode(bytes);
+    for (number, line) in (1..).zip(text.lines()) {
+        if line.contains('\0') {
+            return Err(format!("line {number} has NUL bytes, as in UTF-32, or in UTF-16 without a byte order mark"));
+        }
+        if is_damaged && line.contains(char::REPLACEMENT_CHARACTER) {
+            return Err(format!("line {number} is not {}", encoding.name()));
+        }
+    }
+    Ok(text.into_owned())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    const TEXT: &str = "a = 1\n# Büro\n";
+
+    fn utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+        text.encode_utf16().flat_map(bytes).collect()
+    }
+
     #[test]
     fn each_encoding_of_an_editor_gives_the_same_text() {
-        let text = "a = 'Büro'\n";
-        let little: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let big: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        let marked = [
-            [&[0xff, 0xfe], &little[..]].concat(),
-            [&[0xfe, 0xff], &big[..]].concat(),
-            format!("\u{feff}{text}").into(),
-        ];
-        let wide =
-            |bytes: fn(u32) -> [u8; 4]| format!("\u{feff}{text}").chars().map(u32::from).flat_map(bytes).collect();
-        for bytes in [text.into(), little, big, wide(u32::to_le_bytes), wide(u32::to_be_bytes)].iter().chain(&marked) {
-            assert_eq!(decode(bytes).as_deref(), Ok(text));
+        let marked = format!("\u{feff}{TEXT}");
+        for bytes in [TEXT.into(), utf16(&marked, u16::to_le_bytes), utf16(&marked, u16::to_be_bytes), marked.into()] {
+            assert_eq!(decode(&bytes).as_deref(), Ok(TEXT));
         }
+    }
+
+    #[test]
+    fn damage_is_an_error_with_its_line() {
         assert_eq!(decode(b"a = 1\n# B\xfcro\n"), Err("line 2 is not UTF-8".to_owned()));
+        let mut cut = utf16(&format!("\u{feff}{TEXT}"), u16::to_le_bytes);
+        cut.pop();
+        assert_eq!(decode(&cut), Err("line 2 is not UTF-16LE".to_owned()));
+    }
+
+    #[test]
+    fn wide_text_that_no_mark_names_as_utf16_is_refused() {
+        let utf32 =
+            |bytes: fn(u32) -> [u8; 4]| format!("\u{feff}{TEXT}").chars().map(u32::from).flat_map(bytes).collect();
+        let unmarked = [utf16(TEXT, u16::to_le_bytes), utf16(TEXT, u16::to_be_bytes)];
+        for bytes in unmarked.into_iter().chain([utf32(u32::to_le_bytes), utf32(u32::to_be_bytes)]) {
+            assert!(decode(&bytes).unwrap_err().starts_with("line 1 has NUL bytes"));
+        }
     }
 }

@@ -30,6 +30,7 @@ pub enum Unusable {
     OtherLog,
     Link,
     Empty,
+    NulBytes,
     Other,
 }
 
@@ -84,6 +85,7 @@ impl Unusable {
             Self::OtherLog => "a log without lines of the cluster",
             Self::Link => "a link or a special file",
             Self::Empty => "empty",
+            Self::NulBytes => "no text (save a log or a CIB as UTF-8)",
             Self::Other => "neither a CIB nor a log",
         }
     }

@@ -21,8 +21,10 @@ fn member(archive: &FileOrigin, path: &[u8], modified: Option<Stamp>) -> FileOri
 
 /// Old programs store no zone: then it is off by some hours.
 fn zip_time(time: &rawzip::time::ZipDateTimeKind) -> Option<Stamp> {
-    let date = format!("{}-{:02}-{:02}", time.year(), time.month(), time.day());
-    Stamp::from_utc(&format!("{date}T{:02}:{:02}:{:02}Z", time.hour(), time.minute(), time.second()))
+    let [month, day, hour, minute, second] =
+        [time.month(), time.day(), time.hour(), time.minute(), time.second()].map(u8::cast_signed);
+    let civil = jiff::civil::DateTime::new(time.year().cast_signed(), month, day, hour, minute, second, 0).ok()?;
+    file_time(jiff::tz::Offset::UTC.to_timestamp(civil).ok()?.as_second())
 }
 
 impl FileWalker<'_, '_> {

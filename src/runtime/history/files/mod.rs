@@ -30,7 +30,7 @@ const MOST_LARGE_LAYERS: usize = 2;
 /// The most memory for xz, in KiB. `xz -9` needs half of it.
 const XZ_MEMORY: u32 = 128 << 10;
 
-/// The largest file that is read into memory as a whole.
+/// The largest zip that is read into memory as a whole.
 const MOST_BUFFERED: u64 = 64 << 20;
 
 #[derive(Clone, Copy)]
@@ -100,13 +100,13 @@ fn file_time(seconds: impl TryInto<u32>) -> Option<Stamp> {
     seconds.try_into().ok().map(|seconds| Stamp::from_secs(seconds.into()))
 }
 
-/// `fix` says what helps if the file is too large.
-fn buffered(content: &mut dyn Read, fix: &str) -> io::Result<Vec<u8>> {
+fn buffered_zip(content: &mut dyn Read) -> io::Result<Cursor<Vec<u8>>> {
     let mut bytes = Vec::new();
     if content.take(MOST_BUFFERED + 1).read_to_end(&mut bytes)? as u64 > MOST_BUFFERED {
-        return Err(io::Error::other(format!("more than {} MiB: {fix}", MOST_BUFFERED >> 20)));
+        let mebibytes = MOST_BUFFERED >> 20;
+        return Err(io::Error::other(format!("more than {mebibytes} MiB: give this zip as a file of its own")));
     }
-    Ok(bytes)
+    Ok(Cursor::new(bytes))
 }
 
 fn read_head(content: &mut dyn Read) -> io::Result<Vec<u8>> {
@@ -204,15 +204,8 @@ impl FileWalker<'_, '_> {
             FileFormat::Zstd => Box::new(zstd::ZstdReader::new(BufReader::new(content))),
             FileFormat::Tar => return self.read_tar(&mut content, origin),
             // The list of its files is at its end.
-            FileFormat::Zip => {
-                return self
-                    .read_zip(Cursor::new(buffered(&mut content, "give this zip as a file of its own")?), origin);
-            }
+            FileFormat::Zip => return self.read_zip(buffered_zip(&mut content)?, origin),
             FileFormat::Text => return text::read(&mut content, origin, &mut self.records),
-            FileFormat::WideText => {
-                let text = crate::input::decode(&buffered(&mut content, "save it as UTF-8")?).unwrap_or_default();
-                return text::read(&mut text.as_bytes(), origin, &mut self.records);
-            }
             FileFormat::Unusable(kind) => {
                 self.records.pass_over(origin, kind);
                 return Ok(());

@@ -3,8 +3,10 @@
 use std::borrow::Cow;
 use std::io::{self, BufRead as _, BufReader, Read};
 
+use encoding_rs_io::DecodeReaderBytes;
 use hatui_parsers::history::{LogLine, take_time};
 use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
+use quoted_printable::ParseMode;
 
 use super::journal::JournaldEntry;
 use super::meter::over_limit;
@@ -45,6 +47,7 @@ struct TextScanner<'a> {
     is_used: bool,
     /// Whether the last header of a mail has announced that encoding.
     is_quoted_printable: bool,
+    lines_with_nul: usize,
     /// What it is if nothing in it is used.
     kind: Unusable,
 }
@@ -62,13 +65,15 @@ pub(super) fn read(content: &mut dyn Read, origin: &FileOrigin, records: &mut Re
         is_promising: origin.is_named,
         is_used: false,
         is_quoted_printable: false,
+        lines_with_nul: 0,
         kind: Unusable::Other,
     };
     let result = scanner.read_lines(content);
     scanner.read_block();
     scanner.end_section(origin.clone());
     if !scanner.is_used && result.is_ok() {
-        scanner.records.pass_over(origin, scanner.kind);
+        let has_nul = scanner.kind == Unusable::Other && scanner.lines_with_nul > 0;
+        scanner.records.pass_over(origin, if has_nul { Unusable::NulBytes } else { scanner.kind });
     }
     result
 }
@@ -78,20 +83,8 @@ fn plain(line: &str) -> Cow<'_, str> {
     if line.is_ascii() && !line.contains('\x1b') {
         return Cow::Borrowed(line);
     }
-    let mut plain = String::with_capacity(line.len());
-    let mut characters = line.chars();
-    while let Some(character) = characters.next() {
-        match character {
-            '\x1b' => {
-                let is_title = characters.next() == Some(']');
-                characters.find(|end| if is_title { matches!(end, '\x07' | '\\') } else { end.is_ascii_alphabetic() });
-            }
-            '\u{feff}' => {}
-            '\u{a0}' => plain.push(' '),
-            other => plain.push(other),
-        }
-    }
-    Cow::Owned(plain)
+    let plain = anstream::adapter::strip_str(line).to_string();
+    Cow::Owned(plain.replace('\u{feff}', "").replace('\u{a0}', " "))
 }
 
 fn mail_encoding(line: &[u8]) -> Option<&[u8]> {
@@ -100,21 +93,9 @@ fn mail_encoding(line: &[u8]) -> Option<&[u8]> {
     name.eq_ignore_ascii_case(HEADER).then(|| value.trim_ascii())
 }
 
-/// A line of a quoted-printable mail, with the byte for each `=3D`.
-fn unescaped(line: &[u8]) -> Vec<u8> {
-    let mut parts = line.split(|byte| *byte == b'=');
-    let mut bytes = parts.next().unwrap_or_default().to_vec();
-    for part in parts {
-        let code = part.get(..2).and_then(|digits| u8::from_str_radix(str::from_utf8(digits).ok()?, 16).ok());
-        bytes.push(code.unwrap_or(b'='));
-        bytes.extend(&part[if code.is_some() { 2 } else { 0 }..]);
-    }
-    bytes
-}
-
 impl TextScanner<'_> {
     fn read_lines(&mut self, content: &mut dyn Read) -> io::Result<()> {
-        let mut lines = BufReader::new(content);
+        let mut lines = BufReader::new(DecodeReaderBytes::new(content));
         let mut bytes = Vec::new();
         let mut searched = 0;
         // A whole CIB can be one line.
@@ -124,7 +105,7 @@ impl TextScanner<'_> {
                 if bytes.len() < BLOCK_BYTES && bytes.pop_if(|byte| *byte == b'=').is_some() {
                     continue;
                 }
-                bytes = unescaped(&bytes);
+                bytes = quoted_printable::decode(&bytes, ParseMode::Robust).map_err(io::Error::other)?;
             }
             if let Some(encoding) = mail_encoding(&bytes) {
                 self.is_quoted_printable = encoding.eq_ignore_ascii_case(b"quoted-printable");
@@ -132,6 +113,7 @@ impl TextScanner<'_> {
             bytes.pop_if(|byte| *byte == 0);
             // A power loss leaves a part of a line and NUL bytes before the next line.
             let start = if bytes.contains(&0) { bytes.iter().rposition(|byte| *byte == 0) } else { None };
+            self.lines_with_nul += usize::from(start.is_some());
             let rest = &bytes[start.map_or(0, |at| at + 1)..];
             let text = str::from_utf8(rest).map_or_else(|_| String::from_utf8_lossy(rest), Cow::Borrowed);
             for line in text.split('\r') {

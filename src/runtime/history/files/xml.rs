@@ -72,6 +72,13 @@ impl EmbeddedXml {
             _ if !self.is_closed => {
                 records.add_gap(&format!("{name} has {kind} that is cut off: {} is missing", self.end_tag));
             }
+            // The reader of logs has replaced it.
+            _ if let Some(index) = text.lines().position(|line| line.contains(char::REPLACEMENT_CHARACTER)) => {
+                let line = index + 1;
+                records.add_gap(&format!(
+                    "{name} has {kind} with a damaged character in its line {line}: save it as UTF-8"
+                ));
+            }
             _ if is_status => records.add_status_file(origin, text),
             "cib" => records.add_cib_file(origin, text),
             "configuration" => records.add_cib_file(origin, &format!("<cib>{text}</cib>")),
