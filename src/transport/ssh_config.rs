@@ -4,6 +4,8 @@ use core::time::Duration;
 use std::fmt::Write as _;
 use std::path::Path;
 
+use jiff::{Span, SpanRelativeTo};
+
 /// The options that nothing overrides: no questions on the terminal, no unknown host keys (also on jump hosts), no
 /// forwarding.
 const REQUIRED: [(&str, &str); 8] = [
@@ -56,7 +58,7 @@ pub(crate) fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> S
 /// That configuration for a login that asks once for each secret. The user's own `BatchMode` counts then. `host_keys` is the value of
 /// `StrictHostKeyChecking`; `None`: the user's own.
 pub(super) fn with_prompts(config: &str, host_keys: Option<&str>) -> String {
-    let checking = host_keys.map(|value| format!("StrictHostKeyChecking {value}\n")).unwrap_or_default();
+    let checking = host_keys.map_or_default(|value| format!("StrictHostKeyChecking {value}\n"));
     let config = config.replacen("BatchMode yes\n", "NumberOfPasswordPrompts 1\n", 1);
     config.replacen("StrictHostKeyChecking yes\n", &checking, 1)
 }
@@ -77,20 +79,9 @@ pub(super) fn connect_timeout(options: &[(String, String)]) -> Option<Duration> 
 
 /// Parses a time of `sshd_config(5)`, such as `90` or `1m30s`.
 fn seconds(time: &str) -> Option<u64> {
-    let part = |part: &str| {
-        let number = part.trim_end_matches(char::is_alphabetic);
-        let unit = match part.strip_prefix(number)? {
-            "" | "s" => 1,
-            "m" => 60,
-            "h" => 3600,
-            "d" => 86_400,
-            "w" => 604_800,
-            _ => return None,
-        };
-        Some(u64::from(number.parse::<u32>().ok()?) * unit)
-    };
-    let time = time.to_ascii_lowercase();
-    time.split_inclusive(char::is_alphabetic).try_fold(0_u64, |sum, text| sum.checked_add(part(text)?))
+    let last_unit = if time.ends_with(char::is_numeric) { "s" } else { "" };
+    let span: Span = format!("{}{last_unit}", time.to_ascii_lowercase()).parse().ok()?;
+    span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs().try_into().ok()
 }
 
 #[cfg(test)]
@@ -114,6 +105,13 @@ mod tests {
         for newer in ["RemoteCommand", "SessionType", "StdinNull", "ForkAfterAuthentication", "IgnoreUnknown"] {
             assert!(!text.contains(newer), "{text}");
         }
+    }
+
+    #[test]
+    fn times_of_ssh_are_read_in_each_form() {
+        assert_eq!(["90", "90s", "1m30s", "1M30"].map(seconds), [Some(90); 4]);
+        assert_eq!(["1h30m", "1d", "1w"].map(seconds), [5400, 86_400, 604_800].map(Some));
+        assert_eq!(["none", "-1"].map(seconds), [None; 2]);
     }
 
     #[test]

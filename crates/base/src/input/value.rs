@@ -1,8 +1,10 @@
 //! One reader for each kind of value. An error says what is wrong with the text, and what to write.
 
-use core::net::{IpAddr, Ipv4Addr};
+use core::net::IpAddr;
 use core::time::Duration;
 use std::path::{Path, PathBuf};
+
+use jiff::{Span, SpanRelativeTo};
 
 use super::quoted;
 
@@ -36,28 +38,28 @@ pub fn size(text: &str) -> Read<u64> {
 }
 
 /// A duration, as systemd and Pacemaker write it: `30s`, `5 min`, `1h 30min`. A bare number counts `unit`.
+///
+/// As there, its terms have any order and any fractions, which one `Span` does not allow.
 pub fn duration(text: &str, unit: Duration) -> Read<Duration> {
     let no_duration = || "not a duration: write for example `30s` or `5min`".to_owned();
     let mut rest = text.trim();
-    let mut sum = Duration::ZERO;
+    let mut seconds = 0.0;
     loop {
         let (number, after) = split_number(rest).ok_or_else(no_duration)?;
-        let end = after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len());
-        let seconds = match after[..end].to_ascii_lowercase().as_str() {
-            "" if rest == text.trim() && after.is_empty() => unit.as_secs_f64(),
-            "ms" | "msec" => 0.001,
-            "s" | "sec" | "secs" | "second" | "seconds" => 1.0,
-            "m" | "min" | "mins" | "minute" | "minutes" => 60.0,
-            "h" | "hr" | "hour" | "hours" => 3600.0,
-            "d" | "day" | "days" => 86_400.0,
-            _ => return Err(no_duration()),
-        };
-        sum = sum.saturating_add(Duration::try_from_secs_f64(number * seconds).map_err(|_| no_duration())?);
-        rest = after[end..].trim_start();
+        let (name, next) = after.split_at(after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len()));
+        let is_bare = after.is_empty() && rest == text.trim();
+        seconds += number * if is_bare { unit.as_secs_f64() } else { seconds_in(name).ok_or_else(no_duration)? };
+        rest = next.trim_start();
         if rest.is_empty() {
-            return Ok(sum);
+            return Duration::try_from_secs_f64(seconds).map_err(|_| no_duration());
         }
     }
+}
+
+/// The length of a unit, such as `min`.
+fn seconds_in(unit: &str) -> Option<f64> {
+    let span: Span = format!("1{}", unit.to_ascii_lowercase()).parse().ok()?;
+    Some(span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs_f64())
 }
 
 /// A switch: `true`, `yes`, `on`, `1`, and their opposites.
@@ -82,10 +84,7 @@ pub fn address_with_prefix(text: &str) -> Read<(IpAddr, Option<u8>)> {
     let address: IpAddr =
         host.parse().map_err(|_| "not an IP address: write for example `192.168.122.220`".to_owned())?;
     let bits = if address.is_ipv4() { 32 } else { 128 };
-    let of_mask = |text: &str| {
-        let mask = text.parse::<Ipv4Addr>().ok()?.to_bits();
-        (mask.leading_ones() == mask.count_ones()).then_some(mask.leading_ones() as u8)
-    };
+    let of_mask = |text: &str| ipnet::ipv4_mask_to_prefix(text.parse().ok()?).ok();
     let length = |text: &str| text.parse().ok().or_else(|| of_mask(text)).filter(|length| *length <= bits);
     let prefix = prefix.map(|text| length(text).ok_or_else(|| format!("invalid prefix length: write 1 to {bits}")));
     Ok((address, prefix.transpose()?))
@@ -215,7 +214,10 @@ mod tests {
         for text in ["90", "90s", "90 sec", "1.5m", "1min 30s", "1m30s", "90000ms", "90 Seconds"] {
             assert_eq!(read(text), Ok(90), "{text}");
         }
-        for text in ["", "s", "-1s", "1m 30", "90 years", "1 1"] {
+        for text in ["36h", "36 hr", "1.5d", ".5d 24h", "12h 1d", "1 day 12 hours", "2160 mins", "129_600_000 msec"] {
+            assert_eq!(read(text), Ok(129_600), "{text}");
+        }
+        for text in ["", "s", "-1s", "1m 30", "90 years", "1 1", "5s ago", "1:30:00", "1,500s"] {
             assert!(read(text).is_err(), "{text}");
         }
     }

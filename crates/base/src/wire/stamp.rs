@@ -3,6 +3,7 @@
 use core::ops::Add;
 use core::time::Duration;
 
+use jiff::Timestamp;
 use jiff::civil::Date;
 
 const EPOCH: Date = Date::constant(1970, 1, 1);
@@ -41,15 +42,10 @@ impl Stamp {
         format!("{year:04}-{month:02}-{day:02} {:02}:{:02}:{:02}Z", second / 3600, second / 60 % 60, second % 60)
     }
 
-    /// Parses the format of [`Stamp::utc`], also with a `T` instead of the space; `None` for any other format.
+    /// Parses a time of RFC 3339, such as that of [`Stamp::utc`]; `None` for another format, or a time before the epoch.
     pub fn from_utc(text: &str) -> Option<Self> {
-        let (date, time) = text.strip_suffix('Z')?.split_once([' ', 'T'])?;
-        let [year, month, day] = numbers(date, '-')?;
-        let [hour, minute, second] = numbers(time, ':')?;
-        let is_valid = year >= 1970 && (1..=31).contains(&day) && hour < 24 && minute < 60 && second <= 60;
-        let month = Date::new(year.try_into().ok()?, month.try_into().ok()?, 1).ok().filter(|_| is_valid)?;
-        let in_month = Duration::from_secs((day - 1) * 86_400 + hour * 3600 + minute * 60 + second);
-        Some(Self::default() + month.duration_since(EPOCH).unsigned_abs() + in_month)
+        let time: Timestamp = text.parse().ok()?;
+        time.as_microsecond().try_into().ok().map(Self)
     }
 
     /// The time `span` earlier, not before the epoch.
@@ -70,13 +66,6 @@ pub fn civil(days: u64) -> (u64, u64, u64) {
     const DAYS_OF_400_YEARS: u64 = 146_097;
     let date = EPOCH.saturating_add(Duration::from_hours(days % DAYS_OF_400_YEARS * 24));
     (date.year() as u64 + days / DAYS_OF_400_YEARS * 400, date.month() as u64, date.day() as u64)
-}
-
-/// Parses three numbers separated by `between`.
-fn numbers(text: &str, between: char) -> Option<[u64; 3]> {
-    let mut parts = text.split(between).map(|part| part.parse().ok());
-    let numbers = [parts.next()??, parts.next()??, parts.next()??];
-    parts.next().is_none().then_some(numbers)
 }
 
 impl Add<Duration> for Stamp {
