@@ -39,23 +39,33 @@ pub(crate) fn read<'a, T>(
     let document = document.trim_ascii_start();
     let fail = |Fault(offset, expected)| ParseError::at(format, document, offset, expected);
     let text = std::str::from_utf8(document).map_err(|error| fail(Fault(error.valid_up_to(), "UTF-8")))?;
-    // Limits for input whose parsing time grows faster than its size.
-    let suspect = text.split('<').any(|tag| memchr_iter(b'=', tag.as_bytes()).count() > MAX_ATTRIBUTES);
-    let exceeds_limits = (suspect && has_too_many_attributes(document))
-        || memmem::find_iter(document, b"xmlns").count() > MAX_NAMESPACES;
-    if exceeds_limits || document.len() > MAX_DOCUMENT_BYTES {
-        return Err(fail(Fault(0, "at most 16 MiB, and 256 attributes per element")));
-    }
-    let options = ParsingOptions { nodes_limit: MAX_NODES, ..ParsingOptions::default() };
-    let tree = Document::parse_with_options(text, options).map_err(|error| fail(fault(text, &error)))?;
-    if tree.descendants().any(|node| node.ancestors().nth(MAX_DEPTH + 1).is_some()) {
-        return Err(fail(Fault(0, "at most 64 nested elements")));
-    }
+    let tree = parse_within_limits(text).map_err(fail)?;
     let root = Element(tree.root_element());
     if !roots.contains(&root.name()) {
         return Err(fail(Fault(0, "a root element of this tool")));
     }
     read_root(root).map_err(fail)
+}
+
+/// The tree of any document within the limits. Its positions count from the start of `text`.
+pub fn tree(text: &str) -> Option<Document<'_>> {
+    parse_within_limits(text).ok()
+}
+
+fn parse_within_limits(text: &str) -> Result<Document<'_>, Fault> {
+    // Limits for input whose parsing time grows faster than its size.
+    let suspect = text.split('<').any(|tag| memchr_iter(b'=', tag.as_bytes()).count() > MAX_ATTRIBUTES);
+    let exceeds_limits = (suspect && has_too_many_attributes(text.as_bytes()))
+        || memmem::find_iter(text.as_bytes(), b"xmlns").count() > MAX_NAMESPACES;
+    if exceeds_limits || text.len() > MAX_DOCUMENT_BYTES {
+        return Err(Fault(0, "at most 16 MiB, and 256 attributes per element"));
+    }
+    let options = ParsingOptions { nodes_limit: MAX_NODES, ..ParsingOptions::default() };
+    let tree = Document::parse_with_options(text, options).map_err(|error| fault(text, &error))?;
+    if tree.descendants().any(|node| node.ancestors().nth(MAX_DEPTH + 1).is_some()) {
+        return Err(Fault(0, "at most 64 nested elements"));
+    }
+    Ok(tree)
 }
 
 /// Whether an element has too many attributes. Texts, comments and values may contain any number of `=`.
@@ -164,7 +174,7 @@ impl<'d, 'a> Element<'d, 'a> {
 
     /// Its text content.
     pub(crate) fn content(self) -> Text<'a> {
-        self.0.text_storage().map(text_of).unwrap_or_default()
+        self.0.text_storage().map_or_default(text_of)
     }
 
     fn attribute(self, name: &str) -> Option<Attribute<'d, 'a>> {

@@ -2,11 +2,15 @@
 
 use core::ops::Range;
 
+use hatui_parsers::xml;
+use roxmltree::Node;
+
 use crate::model::units::joined;
 use crate::model::{old_option_name, option_name_in_force};
 
-const FEATURE_SET: &str = "crm_feature_set=";
-const SCHEMA: &str = "validate-with=";
+const FEATURE_SET: &str = "crm_feature_set";
+const SCHEMA: &str = "validate-with";
+const SCHEMA_PREFIX: &str = "pacemaker-";
 
 /// The versions of a CIB, or the newest ones that the tools support. The default is unknown.
 #[derive(Debug, Clone, Default)]
@@ -17,6 +21,10 @@ pub struct CibVersions {
 
 impl CibVersions {
     pub fn of(cib: &str) -> Self {
+        xml::tree(cib).map_or_default(|tree| Self::of_root(tree.root_element()))
+    }
+
+    fn of_root(cib: Node<'_, '_>) -> Self {
         Self { feature_set: version(cib, FEATURE_SET), schema: version(cib, SCHEMA) }
     }
 
@@ -25,93 +33,114 @@ impl CibVersions {
     }
 }
 
-fn version(cib: &str, attribute: &str) -> Option<Vec<u32>> {
-    cib.get(version_position(cib, attribute)?)?.split('.').map(|number| number.parse().ok()).collect()
+fn version(cib: Node<'_, '_>, attribute: &str) -> Option<Vec<u32>> {
+    let numbers = cib.attribute(attribute)?.trim_start_matches(SCHEMA_PREFIX);
+    numbers.split('.').map(|number| number.parse().ok()).collect()
 }
 
-/// Where the element `cib` has the numbers. Each operation has a feature set too.
-fn version_position(cib: &str, attribute: &str) -> Option<Range<usize>> {
-    let tag_start = cib.find("<cib")?;
-    let tag = cib.get(tag_start..)?.split('>').next()?;
-    let rest = cib.get(tag_start + tag.find(attribute)? + attribute.len() + 1..)?.trim_start_matches("pacemaker-");
-    let start = cib.len() - rest.len();
-    Some(start..start + rest.find(['"', '\''])?)
+/// A new text for a part of a document. The rest stays as it was recorded.
+struct Replacement {
+    part: Range<usize>,
+    text: String,
 }
 
-fn lower(cib: &mut String, attribute: &str, newest: Option<&Vec<u32>>) {
-    if let Some(newest) = newest
-        && version(cib, attribute).is_some_and(|recorded| recorded > *newest)
-        && let Some(position) = version_position(cib, attribute)
-    {
-        cib.replace_range(position, &joined(newest, "."));
+impl Replacement {
+    fn of_value(element: Node<'_, '_>, attribute: &str, text: String) -> Option<Self> {
+        Some(Self { part: element.attribute_node(attribute)?.range_value(), text })
+    }
+
+    fn before(position: usize, text: String) -> Self {
+        Self { part: position..position, text }
     }
 }
 
 /// The tools refuse a CIB with a newer schema or feature set than their own, so both are lowered. The feature set is never removed
 /// or raised, because it decides under which names the scheduler looks for fail counts.
 pub(super) fn adapt(cib: &str, tools: &CibVersions) -> String {
-    let mut cib: String = cib.split_inclusive('>').map(with_membership_as_words).collect();
-    if CibVersions::of(&cib).is_newer_than(tools) {
-        cib = with_old_option_names(&cib);
-    }
-    lower(&mut cib, FEATURE_SET, tools.feature_set.as_ref());
-    lower(&mut cib, SCHEMA, tools.schema.as_ref());
+    let Some(tree) = xml::tree(cib) else { return cib.to_owned() };
+    let root = tree.root_element();
+    let is_newer = CibVersions::of_root(root).is_newer_than(tools);
     let is_pacemaker_3 = tools.schema.as_ref().and_then(|schema| schema.first()) >= Some(&4);
-    if is_pacemaker_3 { with_nodes_of_operations(&cib) } else { cib }
+    let mut replacements = Vec::new();
+    replacements.extend(lowered(root, FEATURE_SET, "", tools.feature_set.as_deref()));
+    replacements.extend(lowered(root, SCHEMA, SCHEMA_PREFIX, tools.schema.as_deref()));
+    for element in root.descendants() {
+        match element.tag_name().name() {
+            "crm_config" if is_newer => replacements.extend(old_option_names(element)),
+            "node_state" => replacements.extend(membership_as_words(element)),
+            "lrm_rsc_op" if is_pacemaker_3 => replacements.extend(node_of_operation(element)),
+            _ => {}
+        }
+    }
+    replacements.sort_by_key(|replacement| replacement.part.start);
+    let mut adapted = String::with_capacity(cib.len());
+    let mut position = 0;
+    for Replacement { part, text } in replacements {
+        adapted.push_str(cib.get(position..part.start).unwrap_or_default());
+        adapted.push_str(&text);
+        position = part.end;
+    }
+    adapted + cib.get(position..).unwrap_or_default()
+}
+
+fn lowered(cib: Node<'_, '_>, attribute: &str, prefix: &str, newest: Option<&[u32]>) -> Option<Replacement> {
+    let newest = newest?;
+    if *version(cib, attribute)? <= *newest {
+        return None;
+    }
+    Replacement::of_value(cib, attribute, format!("{prefix}{}", joined(newest, ".")))
+}
+
+/// The value of an attribute as it can stand between double quotes.
+fn quoted_value(element: Node<'_, '_>, attribute: &str) -> String {
+    let Some(attribute) = element.attribute_node(attribute) else { return String::new() };
+    element.document().input_text().get(attribute.range_value()).unwrap_or_default().replace('"', "&quot;")
 }
 
 /// Older tools ignore the new name of a cluster option, so its value is also given under the old one.
-fn with_old_option_names(cib: &str) -> String {
-    let (Some(start), Some(end)) = (cib.find("<crm_config"), cib.find("</crm_config>")) else { return cib.to_owned() };
-    let Some(options) = cib.get(start..end) else { return cib.to_owned() };
-    let attribute = |name: &str| format!(" name=\"{name}\"");
-    let mut adapted = String::new();
-    for tag in options.split_inclusive('>') {
-        let name = tag.split_once(" name=\"").and_then(|(_, rest)| rest.split('"').next());
-        let Some(name) = name.filter(|_| tag.ends_with("/>")) else {
-            adapted.push_str(tag);
-            continue;
-        };
+fn old_option_names(options: Node<'_, '_>) -> Vec<Replacement> {
+    let pairs: Vec<_> = options.descendants().filter(|element| element.has_tag_name("nvpair")).collect();
+    let is_set = |name: &str| pairs.iter().any(|pair| pair.attribute("name") == Some(name));
+    let mut replacements = Vec::new();
+    for pair in &pairs {
+        let name = pair.attribute("name").unwrap_or_default();
         let old = old_option_name(name);
         if old != name {
-            adapted.push_str(&tag.replace(&attribute(name), &attribute(old)).replace(" id=\"", " id=\"old-name-"));
+            let [id, value] = ["id", "value"].map(|attribute| quoted_value(*pair, attribute));
+            let copy = format!(r#"<nvpair id="old-name-{id}" name="{old}" value="{value}"/>"#);
+            replacements.push(Replacement::before(pair.range().start, copy));
         }
-        if option_name_in_force(old, |name| options.contains(&attribute(name))) == name {
-            adapted.push_str(tag);
+        if option_name_in_force(old, is_set) != name {
+            replacements.push(Replacement { part: pair.range(), text: String::new() });
         }
     }
-    cib.replacen(options, &adapted, 1)
+    replacements
 }
 
 /// Old records lack `on_node`. Pacemaker 3 then cannot order their operations and the simulated ones, and a started resource
 /// stays stopped.
-fn with_nodes_of_operations(cib: &str) -> String {
-    let mut completed = String::with_capacity(cib.len());
-    let mut node = None;
-    for tag in cib.split_inclusive('>') {
-        if tag.contains("<node_state ") {
-            node = tag.split_once(" uname=\"").and_then(|(_, rest)| rest.split('"').next());
-        }
-        match (tag.split_once("<lrm_rsc_op "), node) {
-            (Some((before, rest)), Some(node)) if !rest.contains("on_node=") => {
-                completed.extend([before, "<lrm_rsc_op on_node=\"", node, "\" ", rest]);
-            }
-            _ => completed.push_str(tag),
-        }
+fn node_of_operation(operation: Node<'_, '_>) -> Option<Replacement> {
+    if operation.has_attribute("on_node") {
+        return None;
     }
-    completed
+    let node =
+        operation.ancestors().find(|parent| parent.has_tag_name("node_state") && parent.has_attribute("uname"))?;
+    let first = operation.attributes().next()?.range().start;
+    Some(Replacement::before(first, format!(r#"on_node="{}" "#, quoted_value(node, "uname"))))
 }
 
 /// From 2.1.7, Pacemaker writes the time at which a node joined. Older tools take that for "no member".
-fn with_membership_as_words(tag: &str) -> String {
-    let mut tag = tag.to_owned();
-    for (start, no, yes) in [(" in_ccm=\"", "false", "true"), (" crmd=\"", "offline", "online")] {
-        let since = tag.split_once(start).and_then(|(_, rest)| rest.split('"').next()?.parse::<u64>().ok());
-        if let Some(since) = since {
-            tag = tag.replace(&format!("{start}{since}"), &format!("{start}{}", if since == 0 { no } else { yes }));
-        }
+fn membership_as_words(node: Node<'_, '_>) -> Vec<Replacement> {
+    let mut replacements = Vec::new();
+    for (attribute, no, yes) in [("in_ccm", "false", "true"), ("crmd", "offline", "online")] {
+        let word = match node.attribute(attribute).map(str::parse::<u64>) {
+            Some(Ok(0)) => no,
+            Some(Ok(_)) => yes,
+            _ => continue,
+        };
+        replacements.extend(Replacement::of_value(node, attribute, word.to_owned()));
     }
-    tag
+    replacements
 }
 
 #[cfg(test)]
@@ -129,6 +158,16 @@ mod tests {
         let adapted = cib("3.16.1", &[pair("old-name-b", "stonith-enabled", "false"), new, other]);
         assert_eq!(adapt(&recorded, &CibVersions::of(&adapted)), adapted);
         assert_eq!(adapt(&recorded, &CibVersions::of(&recorded)), recorded);
+    }
+
+    #[test]
+    fn status_is_adapted_however_it_is_quoted() {
+        let tools = CibVersions::of("<cib validate-with='pacemaker-4.0'/>");
+        let cib = |schema: &str, member: &str, node: &str| {
+            let state = format!("<node_state uname='a' in_ccm = '{member}'><lrm_rsc_op\n{node}id='x'/></node_state>");
+            format!("<!-- <cib> --><cib validate-with='pacemaker-{schema}'>{state}</cib>")
+        };
+        assert_eq!(adapt(&cib("4.1", "1700000000", ""), &tools), cib("4.0", "true", r#"on_node="a" "#));
     }
 
     #[test]
