@@ -4,7 +4,7 @@ use super::super::catalog::cancel_result;
 use super::super::draft::QUICK;
 use super::{Execution, ExecutionStage, SETTLE_TIMEOUT, Situation};
 use crate::model::Resync;
-use crate::steps::{self, LOST};
+use crate::steps::{LOST, StepStage};
 use crate::wire::Stamp;
 
 /// The progress of an execution.
@@ -22,42 +22,40 @@ pub struct ExecutionProgress {
     pub cancel_leaves: Option<String>,
 }
 
+/// What an execution does at a moment.
+struct Activity {
+    description: String,
+    since: Stamp,
+    until: Stamp,
+    cancel_leaves: Option<String>,
+}
+
+impl Activity {
+    /// One that cannot be cancelled.
+    fn new(description: impl Into<String>, since: Stamp, until: Stamp) -> Self {
+        Self { description: description.into(), since, until, cancel_leaves: None }
+    }
+
+    fn cancel_leaves(self, result: impl Into<String>) -> Self {
+        Self { cancel_leaves: Some(result.into()), ..self }
+    }
+}
+
+const STEPS_STAY: &str = "completed steps stay in effect";
+
 impl Execution {
     /// The progress at `now`.
     pub fn progress(&self, now: Stamp) -> ExecutionProgress {
-        let timeout = self.verifier.timeout(self.step());
-        let (description, since, until, cancel) = match &self.stage {
-            ExecutionStage::Steps => self.progress_of_step(now),
-            ExecutionStage::Settling { since } => {
-                let leaves = "completed steps stay in effect; the result is not checked";
-                let (description, timeout) = if let Some(busy) = self.idle.busy_since(now) {
-                    ("wait until the cluster is idle", busy.since(*since) + super::IDLE_LIMIT)
-                } else if self.verifier.awaits_deferred() {
-                    ("wait for the changes that follow the resync", timeout + super::deferred::BEGIN_LIMIT)
-                } else {
-                    ("check the result", timeout.max(SETTLE_TIMEOUT))
-                };
-                (description.to_owned(), *since, *since + timeout, Some(leaves.to_owned()))
+        let activity = match &self.stage {
+            ExecutionStage::Steps => self.as_a_whole(self.activity_of_step(now)),
+            ExecutionStage::Settling { since } => self.as_a_whole(self.settling(*since, now)),
+            ExecutionStage::Calming { since } => self.calming(*since),
+            ExecutionStage::Diagnosing { since, .. } => {
+                self.as_a_whole(Activity::new("query the cause", *since, *since + QUICK))
             }
-            ExecutionStage::Calming { since } => {
-                let cause = self.run.failed.as_deref().unwrap_or("cancelled");
-                let description = format!("{cause}; wait until the cluster is idle");
-                let cancel_leaves = Some("the result is shown at once".to_owned());
-                let (step, since, until) = (self.step(), *since, *since + super::IDLE_LIMIT);
-                return ExecutionProgress { step, description, since, until, cancel_leaves };
-            }
-            ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
-            ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
+            ExecutionStage::Ended(verdict) => self.as_a_whole(Activity::new(verdict.outcome.word(), now, now)),
         };
-        let of_stack = cancel_result(&self.plan().intent).filter(|_| self.has_begun());
-        let mut cancel_leaves = cancel.filter(|_| !self.run.is_stopped()).map(|of_step| of_stack.unwrap_or(of_step));
-        if let Some(result) = self.deferred_result() {
-            cancel_leaves = Some(result.to_owned());
-        }
-        let description = match self.finishing() {
-            Some(part) => format!("cancelled, but the {part} goes on; {description}"),
-            None => description,
-        };
+        let Activity { description, since, until, cancel_leaves } = activity;
         ExecutionProgress { step: self.step(), description, since, until, cancel_leaves }
     }
 
@@ -66,41 +64,80 @@ impl Execution {
         self.verifier.syncs(situation)
     }
 
-    /// The activity of the current step, its start, its latest end, and the result of a cancel.
-    fn progress_of_step(&self, now: Stamp) -> (String, Stamp, Stamp, Option<String>) {
+    /// Adds what a cancel means, or has meant, for the whole action.
+    fn as_a_whole(&self, mut activity: Activity) -> Activity {
+        if let Some(result) = self.deferred_result() {
+            activity.cancel_leaves = Some(result.to_owned());
+        } else if self.run.is_stopped() {
+            activity.cancel_leaves = None;
+        } else if activity.cancel_leaves.is_some()
+            && self.has_begun()
+            && let Some(result) = cancel_result(&self.plan().intent)
+        {
+            activity.cancel_leaves = Some(result);
+        }
+        if let Some(part) = self.finishing() {
+            activity.description = format!("cancelled, but the {part} goes on; {}", activity.description);
+        }
+        activity
+    }
+
+    fn settling(&self, since: Stamp, now: Stamp) -> Activity {
+        let timeout = self.verifier.timeout(self.step());
+        let activity = if let Some(busy) = self.idle.busy_since(now) {
+            Activity::new("wait until the cluster is idle", since, busy.max(since) + super::IDLE_LIMIT)
+        } else if self.verifier.awaits_deferred() {
+            let until = since + timeout + super::deferred::BEGIN_LIMIT;
+            Activity::new("wait for the changes that follow the resync", since, until)
+        } else {
+            Activity::new("check the result", since, since + timeout.max(SETTLE_TIMEOUT))
+        };
+        activity.cancel_leaves(format!("{STEPS_STAY}; the result is not checked"))
+    }
+
+    fn calming(&self, since: Stamp) -> Activity {
+        let cause = self.run.failed.as_deref().unwrap_or("cancelled");
+        Activity::new(format!("{cause}; wait until the cluster is idle"), since, since + super::IDLE_LIMIT)
+            .cancel_leaves("the result is shown at once")
+    }
+
+    fn activity_of_step(&self, now: Stamp) -> Activity {
         let at = self.step();
-        let step = self.plan().steps.get(at);
-        let wait = step.and_then(|step| step.wait.as_ref());
-        let stays = "completed steps stay in effect";
-        let so_far = if self.has_begun() { stays } else { "nothing was changed" };
-        match self.run.stages().nth(at) {
-            Some(steps::StepStage::Asking { since, until, .. }) => {
-                ("check for changes since the preview".to_owned(), *since, *until, Some(so_far.to_owned()))
+        let (Some(step), Some(stage)) = (self.plan().steps.get(at), self.run.stages().nth(at)) else {
+            return Activity::new("", now, now);
+        };
+        let so_far = if self.has_begun() { STEPS_STAY } else { "nothing was changed" };
+        match stage {
+            StepStage::Asking { since, until, .. } => {
+                Activity::new("check for changes since the preview", *since, *until).cancel_leaves(so_far)
             }
-            Some(steps::StepStage::Running { since, until, .. }) => {
-                let description = step.map_or_else(String::new, |step| step.description.clone());
-                // An undo cannot be cancelled.
-                let leaves = step
-                    .filter(|step| !step.releases)
-                    .map(|_| wait.map_or_else(|| stays.to_owned(), |wait| wait.cancel_leaves.clone()));
-                (description, *since, *until, leaves)
+            // An undo cannot be cancelled.
+            StepStage::Running { since, until, .. } if step.releases => {
+                Activity::new(&step.description, *since, *until)
             }
-            Some(steps::StepStage::Unsure { since, why, patience, .. }) => {
-                (format!("check whether it took effect: {why}"), *since, *since + *patience, None)
+            StepStage::Running { since, until, .. } => {
+                let result = step.wait.as_ref().map_or(STEPS_STAY, |wait| &wait.cancel_leaves);
+                Activity::new(&step.description, *since, *until).cancel_leaves(result)
             }
-            Some(steps::StepStage::Reaching { since, next, why }) if step.is_some_and(|step| !step.releases) => {
-                (format!("try again after a pause: {why}"), *since, *next, Some(so_far.to_owned()))
+            StepStage::Unsure { since, why, patience, .. } => {
+                Activity::new(format!("check whether it took effect: {why}"), *since, *since + *patience)
             }
-            Some(steps::StepStage::Reaching { since, why, .. }) => {
-                (format!("wait for a node to undo temporary changes: {why}"), *since, *since + LOST, None)
+            StepStage::Reaching { since, why, .. } if step.releases => {
+                Activity::new(format!("wait for a node to undo temporary changes: {why}"), *since, *since + LOST)
             }
-            Some(steps::StepStage::Waiting { since }) => {
-                let description = wait.map_or_else(String::new, |wait| format!("wait {}", wait.description));
-                let leaves = wait.map(|wait| wait.cancel_leaves.clone());
-                let last = self.verifier.last_sync.map_or(*since, |synced| synced.max(*since));
-                (description, *since, last + self.verifier.timeout(at), leaves)
+            StepStage::Reaching { since, next, why } => {
+                Activity::new(format!("try again after a pause: {why}"), *since, *next).cancel_leaves(so_far)
             }
-            Some(steps::StepStage::Due | steps::StepStage::Over) | None => (String::new(), now, now, None),
+            StepStage::Waiting { since } => {
+                let last_change = self.verifier.last_sync.map_or(*since, |synced| synced.max(*since));
+                let until = last_change + self.verifier.timeout(at);
+                match &step.wait {
+                    Some(wait) => Activity::new(format!("wait {}", wait.description), *since, until)
+                        .cancel_leaves(&wait.cancel_leaves),
+                    None => Activity::new("", *since, until),
+                }
+            }
+            StepStage::Due | StepStage::Over => Activity::new("", now, now),
         }
     }
 }

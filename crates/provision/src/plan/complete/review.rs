@@ -20,7 +20,10 @@ pub(super) struct BarredPart {
     pub(super) harm: Finding,
 }
 
-struct JudgedPlan {
+/// A completion without some parts.
+struct Attempt<'a> {
+    /// It has the steps and checks of this attempt.
+    planner: Planner<'a>,
     outline: Outline,
     /// The harm that the cluster does not have now.
     new_harm: Vec<Finding>,
@@ -28,36 +31,62 @@ struct JudgedPlan {
     left_out: usize,
 }
 
-/// Plans again, each time without one more part, until the plan brings no harm. Later parts go first, because they rely on earlier ones.
+/// Plans again, each time without one more part, until the plan brings no harm.
 pub(super) fn plan_without_harm<'a>(planner: &mut Planner<'a>, cib: CibElement<'a>) -> Outline {
-    let start = planner.clone();
-    let mut barred: Vec<BarredPart> = Vec::new();
-    loop {
-        let JudgedPlan { outline, new_harm, .. } = plan_without(&barred, planner, cib);
-        let Some(harm) = new_harm.first() else { return outline };
-        let mut parts: Vec<Part> = outline.changes.iter().rev().map(|change| change.part).collect();
-        parts.dedup();
-        let causes = parts.into_iter().filter_map(|part| {
-            let more = [&barred[..], &[BarredPart { part, harm: harm.clone() }]].concat();
-            let other = plan_without(&more, &mut start.clone(), cib);
-            other.new_harm.iter().all(|own| own.key != harm.key).then_some((part, other.left_out))
-        });
-        // A part that ends the harm only because it takes another one along is not its cause.
-        let Some((part, _)) = causes.min_by_key(|(_, left_out)| *left_out) else {
+    let mut barred = Vec::new();
+    let mut attempt = plan_without(&barred, planner, cib);
+    while let Some(harm) = attempt.new_harm.first().cloned() {
+        let Some(repair) = without_cause(&harm, &attempt.outline, &barred, planner, cib) else {
             let what = format!("the plan would lead to this finding: {}", harm.title);
-            planner.check(Level::Refused, None, what, way_by_hand(harm));
-            return outline;
+            attempt.planner.check(Level::Refused, None, what, way_by_hand(&harm));
+            break;
         };
-        barred.push(BarredPart { part, harm: harm.clone() });
-        *planner = start.clone();
+        barred.push(repair.cause);
+        attempt = repair.attempt;
     }
+    *planner = attempt.planner;
+    attempt.outline
 }
 
-fn plan_without<'a>(barred: &[BarredPart], planner: &mut Planner<'a>, cib: CibElement<'a>) -> JudgedPlan {
+/// The part that causes a harm, and the plan without it.
+struct Repair<'a> {
+    cause: BarredPart,
+    attempt: Attempt<'a>,
+}
+
+/// Leaves out each part of a plan in turn. Later parts go first, because they rely on earlier ones. `None`: the harm always stays.
+fn without_cause<'a>(
+    harm: &Finding,
+    outline: &Outline,
+    barred: &[BarredPart],
+    start: &Planner<'a>,
+    cib: CibElement<'a>,
+) -> Option<Repair<'a>> {
+    let mut parts: Vec<Part> = outline.changes.iter().rev().map(|change| change.part).collect();
+    parts.dedup();
+    let mut best: Option<Repair<'a>> = None;
+    for part in parts {
+        let cause = BarredPart { part, harm: harm.clone() };
+        let mut left_out = barred.to_vec();
+        left_out.push(cause.clone());
+        let attempt = plan_without(&left_out, start, cib);
+        if attempt.new_harm.iter().any(|finding| finding.key == harm.key) {
+            continue;
+        }
+        // A part that ends the harm only because it takes another one along is not its cause.
+        if best.as_ref().is_none_or(|best| attempt.left_out < best.attempt.left_out) {
+            best = Some(Repair { cause, attempt });
+        }
+    }
+    best
+}
+
+fn plan_without<'a>(barred: &[BarredPart], start: &Planner<'a>, cib: CibElement<'a>) -> Attempt<'a> {
+    let mut planner = start.clone();
     let devices = fence_setup(cib);
-    let setup = &adopted::setup::cluster(planner, cib, &devices);
+    let setup = &adopted::setup::cluster(&planner, cib, &devices);
     let mut completer = Completer {
-        planner,
+        planner: &mut planner,
         cib,
         setup,
         outline: Outline::default(),
@@ -72,14 +101,14 @@ fn plan_without<'a>(barred: &[BarredPart], planner: &mut Planner<'a>, cib: CibEl
     completer.plan();
     let left_out = completer.left_out.iter().filter(|part| barred.iter().all(|one| one.part != **part)).count();
     if completer.planner.is_refused() {
-        return JudgedPlan { outline: completer.outline, new_harm: Vec::new(), left_out };
+        return Attempt { outline: completer.outline, new_harm: Vec::new(), left_out, planner };
     }
     let mut problems = completer.planned_problems();
     completer.report(&problems);
     completer.report_unchanged();
     let known: BTreeSet<_> = setup.problems().into_iter().filter(is_harm).map(|finding| finding.key).collect();
     problems.retain(|problem| is_harm(problem) && !known.contains(&problem.key));
-    JudgedPlan { outline: completer.outline, new_harm: problems, left_out }
+    Attempt { outline: completer.outline, new_harm: problems, left_out, planner }
 }
 
 /// The fix of a problem without this command.
