@@ -7,7 +7,7 @@ use std::process::Command;
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rustc-env=HATUI_PROFILE={}", std::env::var("PROFILE").unwrap_or_default());
-    let commit = commit().map(|commit| format!(" ({commit})")).unwrap_or_default();
+    let commit = commit().map_or_default(|commit| format!(" ({commit})"));
     println!("cargo::rustc-env=HATUI_VERSION={}{commit}", env!("CARGO_PKG_VERSION"));
 }
 

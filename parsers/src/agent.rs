@@ -83,7 +83,7 @@ fn agent<'a>(root: Element<'_, 'a>) -> Agent<'a> {
 
 fn in_english<'a>(owner: Element<'_, 'a>, name: &str) -> Text<'a> {
     let english = owner.each(name).find(|text| text.text("lang").is_some_and(|language| language.starts_with("en")));
-    english.or_else(|| owner.child(name)).map(Element::content).unwrap_or_default()
+    english.or_else(|| owner.child(name)).map_or_default(Element::content)
 }
 
 fn parameter<'a>(element: Element<'_, 'a>) -> Option<Parameter<'a>> {

@@ -77,7 +77,7 @@ pub fn of_resource<'a>(log: &'a str, resource: &str) -> Vec<Run<'a>> {
     for (line, entry) in log.lines().filter_map(|line| Some((line, file_entry(line)?))) {
         all.add(between(line, ")[", "]"), entry);
     }
-    all.0.remove(resource).map(|runs| runs.all).unwrap_or_default()
+    all.0.remove(resource).map_or_default(|runs| runs.all)
 }
 
 /// The runs of each resource in one log of one node, oldest first.

@@ -82,8 +82,7 @@ pub(super) fn hide_unused(root: Command) -> Command {
 fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
     parent.mut_subcommands(|command| {
         let path = format!("{path} {}", command.get_name());
-        let mut hidden =
-            scope(path.trim_start()).map(|scope| [scope.unused, scope.refused].concat()).unwrap_or_default();
+        let mut hidden = scope(path.trim_start()).map_or_default(|scope| [scope.unused, scope.refused].concat());
         hidden.extend((!WITH_FILE.contains(&path.trim_start())).then_some("from"));
         hidden.extend((!WITH_CLIENT.contains(&path.trim_start())).then_some("client"));
         let copies = globals.iter().map(|option| {

@@ -124,7 +124,7 @@ impl Arguments {
         }
         let known = help::TASKS.iter().flat_map(help::CommandGroup::names);
         let first = closest(&command.word, known).filter(|word| begins_verb(word))?;
-        let second = first_operand(self.typed.get(command.position..)?).map(|verb| verb.word).unwrap_or_default();
+        let second = first_operand(self.typed.get(command.position..)?).map_or_default(|verb| verb.word);
         let meant = format!("{first} {second}");
         let verb = reading_verbs::similar(&meant).map(str::to_owned).or_else(|| nearest(&meant));
         Some(verb.unwrap_or_else(|| first.to_owned()))

@@ -69,8 +69,7 @@ async fn save(
     let constraints =
         count(document.root().section("constraints").map_or(0, |all| all.children().count()), "constraint");
     let restore = context.call_on_same_cluster(args.query.demo.as_deref()).args(["config", "restore", path]);
-    let secrets =
-        secrets_notice(document).map(|notice| format!("{notice} Only you can read it.\n")).unwrap_or_default();
+    let secrets = secrets_notice(document).map_or_default(|notice| format!("{notice} Only you can read it.\n"));
     Ok(format!(
         "Saved the configuration of {name} to {path}: {resources}, {constraints}.\n{secrets}To restore it: {restore}\n"
     ))
@@ -89,7 +88,7 @@ fn text_of(document: &CibDocument) -> Result<String, UserError> {
         let cause = format!("{} has stars in place of a secret", Text::new(&withheld.element));
         UserError::unknown(NOT_SAVED, cause, "set the real value, or save the output of `cibadmin -Q` on a node")
     })?;
-    let secrets = secrets_notice(document).map(|notice| format!(" {notice}")).unwrap_or_default();
+    let secrets = secrets_notice(document).map_or_default(|notice| format!(" {notice}"));
     Ok(format!("<!-- Written by `hatui config backup`.{secrets} -->\n{}", cib.child(CibXml::new("status")).into_text()))
 }
 

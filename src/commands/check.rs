@@ -6,9 +6,8 @@ use std::process::ExitCode;
 use super::{Context, ignore, print};
 use crate::cli::{CheckArgs, UnreachableState};
 use crate::error::UserError;
-use crate::model::Verdict;
+use crate::model::claim::Verdict;
 use crate::report::check::{self, CheckOptions};
-use crate::report::exit_code;
 use crate::runtime::reader::ReadMode;
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, headless};
@@ -34,7 +33,7 @@ pub(super) async fn check(context: &Context, args: &CheckArgs) -> Result<ExitCod
     let printed = print(&result.text);
     ignore::note_mistyped_subjects(session.inner.situation());
     session.stop_quickly().await;
-    printed.map(|_| ExitCode::from(exit_code(result.verdict)))
+    printed.map(|_| ExitCode::from(result.verdict.exit_code()))
 }
 
 pub(super) fn report_error(error: &UserError) -> ExitCode {
@@ -48,5 +47,5 @@ pub(super) fn report_help(help: &clap::Error) -> ExitCode {
 
 fn unknown(text: &str) -> ExitCode {
     let _ = print(text);
-    ExitCode::from(exit_code(Verdict::Unknown))
+    ExitCode::from(Verdict::Unknown.exit_code())
 }

@@ -104,7 +104,11 @@ async fn read(session: &mut HeadlessSession, args: &ConfigArgs) -> Result<Config
     let document = match cluster.cib() {
         CibReading::Whole(document) | CibReading::Partial { document, .. } => Arc::clone(document),
         CibReading::Failed(why) => {
-            return Err(UserError::unknown(UNKNOWN, why.as_str(), "run `hatui status` to see the state of each node"));
+            return Err(UserError::unknown(
+                UNKNOWN,
+                why.description.as_str(),
+                "run `hatui status` to see the state of each node",
+            ));
         }
         CibReading::Unread => {
             return Err(UserError::unknown(UNKNOWN, format!("timeout {} s", args.query.wait.seconds), "raise --wait"));

@@ -80,7 +80,7 @@ pub(super) fn is_stderr_coloured() -> bool {
 /// Who runs hatui, for records.
 pub(super) fn user_name() -> String {
     // With sudo, USER is root: name the person too.
-    let sudo_prefix = env_var("SUDO_USER").map(|name| format!("{name} as ")).unwrap_or_default();
+    let sudo_prefix = env_var("SUDO_USER").map_or_default(|name| format!("{name} as "));
     let user =
         ["USER", "LOGNAME"].into_iter().find_map(env_var).unwrap_or_else(|| format!("uid {}", geteuid().as_raw()));
     sudo_prefix + &user

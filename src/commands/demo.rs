@@ -57,7 +57,7 @@ fn warmed_up(context: &Context, name: &str, seed: u64) -> Result<SelectedCluster
 /// Lists the scenarios.
 pub(crate) fn scenarios() -> Result<ExitCode, UserError> {
     for name in Scenario::names() {
-        let about = Scenario::named(name).map(|scenario| scenario.about().to_owned()).unwrap_or_default();
+        let about = Scenario::named(name).map_or_default(|scenario| scenario.about().to_owned());
         print(&format!("{name:12}  {about}\n"))?;
     }
     print(&format!("{PROVISION:12}  The wizard of `hatui provision`: two new machines become such a cluster\n"))?;

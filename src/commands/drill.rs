@@ -13,7 +13,7 @@ use super::{Context, print, print_json_error, require_status};
 use crate::app::NextScreen;
 use crate::cli::DrillArgs;
 use crate::error::UserError;
-use crate::model::phrases::READ_PERMISSION_FIX;
+use crate::model::tools::cib::CibReading;
 use crate::model::tools::run_mark::RunKind;
 use crate::model::units::format_seconds;
 use crate::model::{ResourceId, Text};
@@ -56,7 +56,7 @@ pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<E
     } else {
         match call.preview_and_confirm().await {
             Ok(Some(wanted)) if is_on_stage => {
-                let terms = session.inner.drill().map(|drill| drill.terms.clone()).unwrap_or_default();
+                let terms = session.inner.drill().map_or_default(|drill| drill.terms.clone());
                 session.stop().await;
                 return Box::pin(open_stage(context, args, wanted, terms)).await;
             }
@@ -215,10 +215,9 @@ impl DrillCall<'_> {
 
         let unread = || UserError::unknown("the configuration cannot be read", "no node has answered", "hatui config");
         let client = self.session.inner.client().ok_or_else(unread)?;
-        if let Some(Err(why)) = self.session.inner.live().cib().whole() {
+        if let CibReading::Failed(why) | CibReading::Partial { why, .. } = self.session.inner.live().cib() {
             let fix = "a drill needs root on the nodes: log in as root, or use --sudo with a rule for all commands";
-            let cause = why.trim_end_matches(READ_PERMISSION_FIX);
-            return Err(UserError::unknown("the configuration cannot be read", cause, fix));
+            return Err(UserError::unknown("the configuration cannot be read", why.cause.as_str(), fix));
         }
         if wanted.writes && client.writing.is_none() {
             return Err(UserError::usage(

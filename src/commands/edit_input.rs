@@ -3,11 +3,11 @@
 use core::time::Duration;
 use std::pin::pin;
 
-use crate::app::actions::Stage;
 use crate::edit::prepare::{EditNeed, LocalAnswer};
 use crate::error::UserError;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::prompt::{self, Echo, NoAnswer};
+use crate::session::actions::Stage;
 use crate::session::{ClusterEvent, Session};
 
 /// The longest wait for the nodes: longer than the timeouts of the configuration, the metadata and the preview together.

@@ -121,6 +121,6 @@ pub(super) async fn join_cluster(
 
 async fn accepts_sudo(selection: &Selection) -> Result<bool, FailedLogin> {
     logins::show("This login is not root, and the tools of Corosync and DRBD need root.");
-    let host = selection.nodes.first().map(|node| node.key.to_string()).unwrap_or_default();
+    let host = selection.nodes.first().map_or_default(|node| node.key.to_string());
     logins::confirm("Use sudo?", &host).await
 }

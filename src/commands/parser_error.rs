@@ -84,5 +84,5 @@ fn name(argument: &str) -> &str {
 }
 
 fn question(meant: Option<&str>) -> String {
-    meant.map(|meant| format!("; did you mean {meant}?")).unwrap_or_default()
+    meant.map_or_default(|meant| format!("; did you mean {meant}?"))
 }

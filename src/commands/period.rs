@@ -104,7 +104,7 @@ impl<'a> AskedPeriod<'a> {
             _ => return Ok(period),
         };
         let example = moment(span.to.before(Duration::from_hours(2)).max(span.from), &zone);
-        let unread = records.gaps().last().map(|gap| format!("; {gap}")).unwrap_or_default();
+        let unread = records.gaps().last().map_or_default(|gap| format!("; {gap}"));
         Err(UserError {
             cause: format!("the records go from {} to {}{unread}", moment(span.from, &zone), moment(span.to, &zone)),
             ..UserError::usage(what, format!("leave out the period, or choose one like --since \"{example}\""))

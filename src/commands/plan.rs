@@ -12,7 +12,6 @@ use super::{Context, help, print_json_error, reading_verbs, require_status};
 use crate::action::Outcome;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::app::actions::Stage;
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -24,6 +23,7 @@ use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::Outgoing;
+use crate::session::actions::Stage;
 use crate::session::undo_list::asks_for_list;
 use crate::session::{CheckScope, ClusterEvent, CopiesQuery, Session};
 use crate::situation::StackTask;
@@ -202,7 +202,7 @@ impl ActionCall<'_> {
     async fn check_next_nodes(&mut self, intent: &Intent) {
         self.check_equipment().await;
         let inspection = &self.session.inner.live().readiness().inspection;
-        if !inspection.data.is_empty() || inspection.standbys.iter().any(|standby| !standby.lacks.is_empty()) {
+        if !inspection.data.is_empty() || inspection.spares.iter().any(|spare| !spare.lacks.is_empty()) {
             let effects = self.session.inner.preview_action(intent);
             self.session.perform(effects);
         }

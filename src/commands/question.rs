@@ -4,11 +4,11 @@ use core::time::Duration;
 
 use crate::action::Danger;
 use crate::action::plan::ActionPlan;
-use crate::app::actions::Stage;
 use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::secrets::Outgoing;
 use crate::session::Session;
+use crate::session::actions::Stage;
 use crate::situation::remark::RemarkLevel;
 
 /// The time to see that a preview was replaced. An earlier answer may be meant for the old one.

@@ -8,7 +8,8 @@ use super::send;
 use crate::cli::query::QueryArgs;
 use crate::cli::{PartArgs, StatusPart};
 use crate::error::UserError;
-use crate::model::{Text, Verdict};
+use crate::model::Text;
+use crate::model::claim::Verdict;
 use crate::report::{self, StatusSection, TextOptions};
 use crate::runtime::stream::Stream;
 use crate::session::{CheckScope, ClusterSummary};
@@ -31,7 +32,7 @@ pub(super) async fn status(
             let message = "--validate refused: read-only, and an agent's check can create files";
             return Err(UserError::usage(message, "leave out --validate, or --read-only and --from"));
         }
-        let effects = session.inner.validate_standbys();
+        let effects = session.inner.validate_spares();
         session.perform(effects);
         session.check(CheckScope::Failover).await;
     }
@@ -61,10 +62,7 @@ pub(super) async fn status(
         };
         lines.map(|lines| context.render(lines))
     };
-    let code = report::exit_code(match cluster.verdict() {
-        verdict if cluster.views().is_empty() => Verdict::Unknown.max(verdict),
-        verdict => verdict,
-    });
+    let code = if cluster.views().is_empty() { Verdict::Unknown } else { cluster.verdict() }.exit_code();
     session.stop().await;
     send(&text?)?;
     Ok(ExitCode::from(code))
@@ -108,5 +106,5 @@ pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode,
     } else {
         context.render(report::fleet::lines(&summaries))
     })?;
-    Ok(ExitCode::from(report::exit_code(report::fleet::worst(&summaries))))
+    Ok(ExitCode::from(report::fleet::worst(&summaries).exit_code()))
 }

@@ -5,13 +5,13 @@ use std::process::ExitCode;
 use super::context::SelectedCluster;
 use super::send;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::actions::StoreReading;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::format::NewerFormat;
 use crate::report::changes::{change_lines, changes_json};
 use crate::runtime::headless::HeadlessSession;
 use crate::session::Session;
+use crate::session::actions::StoreReading;
 
 const UNKNOWN: &str = "changes unknown";
 

@@ -7,7 +7,8 @@ use super::{Context, print_json_error, require_status, send};
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
-use crate::forecast::whatif::{self, Outlook, Question};
+use crate::forecast::whatif::{self, Question};
+use crate::model::claim::Verdict;
 use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
@@ -90,7 +91,7 @@ pub(super) async fn query<A: Recipient>(
     kind: QueryKind,
     questions: Vec<Question>,
     mut progress: ProgressLines,
-) -> Outlook {
+) -> Verdict {
     session.inner.session_mut().ask_databases();
     // The answer about a reboot names each gap, also one in the next failover.
     session.check(if kind == QueryKind::Reboots { CheckScope::Failover } else { CheckScope::Fencing }).await;
@@ -120,7 +121,7 @@ pub(super) async fn query<A: Recipient>(
     }
     progress.refresh(&[]);
     let outlook = session.inner.session().queries().of(kind).map(|query| query.matrix.outlook());
-    outlook.unwrap_or(Outlook::Unknown)
+    outlook.unwrap_or(Verdict::Unknown)
 }
 
 fn progress_text(session: &Session, kind: QueryKind) -> Option<String> {

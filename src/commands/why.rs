@@ -8,8 +8,9 @@ use super::{Context, print_json_error, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::forecast::why::answer::can_explain;
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::explanation::ExplanationScope;
-use crate::model::{NodeName, ResourceId, Rule, Verdict};
+use crate::model::{NodeName, ResourceId, Rule};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::session::CheckScope;
@@ -84,7 +85,7 @@ async fn print_explanation(
                 read_trouble(session, context).await;
                 send(&context.render(report::open_incident_lines(&session.inner, None, prose_width())))?;
             }
-            let scope = name.map(ResourceId::new).map(ExplanationScope::Resource).unwrap_or_default();
+            let scope = name.map(ResourceId::new).map_or_default(ExplanationScope::Resource);
             print_json_error(args, &error, |failed| report::why_json(&session.inner, &scope, Some(failed)));
             return Err(error);
         }

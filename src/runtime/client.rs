@@ -86,7 +86,7 @@ async fn connect(place: &str) -> Result<(), String> {
 }
 
 async fn run(argv: &Argv) -> Result<(), String> {
-    let here = Transport::Local.connect(REQUEST_TIMEOUT).await.map_err(|error| error.0)?;
+    let here = Transport::Local.connect(REQUEST_TIMEOUT).await.map_err(|error| error.to_string())?;
     let finished = here.run_attended(argv, Lane::Command, REQUEST_TIMEOUT).await;
     let errors = errors_without_secrets(finished.stderr);
     match (finished.exit, errors.trim_ascii().split(|byte| *byte == b'\n').next().unwrap_or_default()) {
@@ -104,7 +104,7 @@ pub(super) async fn write_records(node: MonitoredNode, mount: String, events: mp
         let report = |event| drop(sender.send(event));
         report(match node.transport.connect_with_rights(CONNECT_TIMEOUT).await {
             Ok(connection) => follow(&connection, &writer(&mount, node.program_options().sudo), &report).await,
-            Err(error) => ClientEvent::Ended(error.0),
+            Err(error) => ClientEvent::Ended(error.to_string()),
         });
     };
     let forwarding = async {

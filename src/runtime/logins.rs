@@ -17,7 +17,8 @@ use super::sudo_password::{self, needs_password};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::stream::{Stream, print_notice};
-use crate::transport::{ConnectError, LoginFailure, SshTarget, SudoScope, Transport};
+use crate::transport::{LoginFailure, SshTarget, SudoScope, Transport};
+use crate::wire::TransportError;
 
 /// The least time that the start waits for a further node, to learn whether its login asks. A node that is down must not keep the
 /// screen closed.
@@ -76,7 +77,7 @@ pub(crate) fn has_terminal() -> bool {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum FirstLogin {
     Reached,
-    Failed(ConnectError),
+    Failed(TransportError),
     /// It had not ended when the others had.
     Slow,
 }
@@ -263,7 +264,7 @@ async fn ask_ssh(target: &SshTarget) -> Result<FirstLogin, FailedLogin> {
     match result {
         Ok(()) => Ok(FirstLogin::Reached),
         Err(ref failure @ LoginFailure::Failed(ref message)) if !failure.ends_asking() => {
-            Ok(FirstLogin::Failed(ConnectError(message.clone())))
+            Ok(FirstLogin::Failed(TransportError::Other(message.clone())))
         }
         Err(failure) => Err(FailedLogin { host: target.host.clone(), failure }),
     }

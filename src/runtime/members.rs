@@ -10,8 +10,8 @@ use super::select::Selection;
 use crate::config::NodeAddress;
 use crate::config::file::Config;
 use crate::model::ConnectionErrorKind;
-use crate::observe::connection_error;
 use crate::observe::members::{self, ListedMember, MemberMatch, MemberSurvey, missing_members};
+use crate::observe::transport_error;
 use crate::transport::{Lane, SshTarget, Transport};
 use crate::wire::{Exit, NodeKey, without_domain};
 
@@ -156,7 +156,7 @@ async fn try_next_ways(open: &mut Vec<Candidate>, found: &mut Vec<FoundMember>) 
         if result != Some(MemberMatch::Proved) {
             node.sudo().inspect(|sudo| sudo.require_own_password());
         }
-        let host = machine.map(|machine| machine.host).unwrap_or_default();
+        let host = machine.map_or_default(|machine| machine.host);
         match result {
             Some(MemberMatch::Other) => {
                 show(&format!("{name}: {} is another machine ({host}), without its ring address", target.host));
@@ -188,6 +188,6 @@ async fn try_next_ways(open: &mut Vec<Candidate>, found: &mut Vec<FoundMember>) 
 
 impl FoundMember {
     fn has_unknown_name(&self) -> bool {
-        matches!(&self.login, FirstLogin::Failed(error) if connection_error("", &error.0).kind == ConnectionErrorKind::Name)
+        matches!(&self.login, FirstLogin::Failed(error) if transport_error("", error).kind == ConnectionErrorKind::Name)
     }
 }

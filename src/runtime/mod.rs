@@ -67,7 +67,6 @@ pub(crate) use screen::{MonitorSession, run};
 use crate::app::event::FaultOffer;
 use crate::model::Text;
 use crate::sim;
-use crate::transport::SimulatedCluster;
 
 /// Converts the faults of the simulator for the app; the two modules are independent.
 pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
@@ -77,16 +76,4 @@ pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
         repairs: offer.fault.repairs,
     };
     offers.iter().map(offer).collect()
-}
-
-/// The whole menu of faults in the demo.
-fn fault_menu(demo: &SimulatedCluster) -> Vec<FaultOffer> {
-    let mut menu = fault_offers(&demo.faults());
-    for entry in demo.outage_faults() {
-        // `K` stands behind `k`.
-        let twin = menu.iter().position(|offer| offer.key == entry.key.to_ascii_lowercase());
-        let offer = FaultOffer { key: entry.key, description: Text::new(&entry.label), repairs: entry.repairs() };
-        menu.insert(twin.map_or(menu.len(), |twin| twin + 1), offer);
-    }
-    menu
 }

@@ -124,7 +124,7 @@ impl NodePool {
             Some(Transport::Simulated(cluster, _)) => Transport::Simulated(cluster.clone(), key.clone()),
             Some(Transport::Local | Transport::Machine(..) | Transport::Recorded(_)) | None => return false,
         };
-        let options = self.tasks.values().next().map(|node_task| node_task.node.options).unwrap_or_default();
+        let options = self.tasks.values().next().map_or_default(|node_task| node_task.node.options);
         if let Some(sudo) = transport.sudo() {
             sudo.require_own_password();
             if self.transports().iter().filter_map(Transport::sudo).any(|other| other.is_enabled()) {
@@ -201,7 +201,7 @@ impl NodePool {
         let node_task = self.tasks.get(node);
         let NodeCommand { argv, lane, limit, nonce, clean } = command;
         // Without a result, a change may have run. A read-only command can simply be repeated.
-        let fallback = if lane == Lane::Action { Exit::Lost } else { Exit::NotStarted("not connected".to_owned()) };
+        let fallback = if lane == Lane::Action { Exit::Lost } else { Exit::NotStarted("not connected".into()) };
         let (answer, result) = oneshot::channel();
         let order = NodeOrder::Run(RunRequest { argv, lane, limit, asked: instant(), answer });
         let (orders, events) = (node_task.map(|node_task| node_task.orders.clone()), self.events.clone());

@@ -20,10 +20,12 @@ use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text, access_fix};
+use crate::observe::transport_error;
 use crate::observe::{FeedOptions, STREAM_DEADLINE, WatcherBudget, connection_error, keepalive, watch_argv};
 use crate::session::ClusterEvent;
 use crate::session::effect::CommandLine;
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport, spawn_task};
+use crate::wire::TransportError;
 use crate::wire::{Exit, NodeKey, Output};
 
 /// The timeout of a connection attempt.
@@ -91,9 +93,9 @@ impl MonitoredNode {
 
 /// A failed connection, with its fix for a shell. A login is that of one user, so the fix names the whole address. `name` stands for
 /// a node without ssh.
-pub(crate) fn login_error(transport: &Transport, name: &str, message: &str) -> ConnectionError {
+pub(crate) fn login_error(transport: &Transport, name: &str, failure: &TransportError) -> ConnectionError {
     let target = transport.ssh();
-    let error = connection_error(&target.map_or_else(|| name.to_owned(), SshTarget::address), message);
+    let error = transport_error(&target.map_or_else(|| name.to_owned(), SshTarget::address), failure);
     let fix = access_fix(&error, target.and_then(SshTarget::known_user).as_deref());
     ConnectionError { hint: fix.to_string().into(), ..error }
 }
@@ -228,7 +230,7 @@ async fn attempt(
         if watched.program_options().sudo {
             connection.learn_sudo_rules().await?;
         }
-        Ok::<_, crate::transport::ConnectError>(connection)
+        Ok::<_, TransportError>(connection)
     };
     let connected = tokio::select! {
         biased;
@@ -236,7 +238,7 @@ async fn attempt(
         connected = connect => connected,
         () = refuse_all(orders) => return Disconnect::Closed,
     };
-    let connected = connected.map_err(|error| login_error(&watched.transport, key.as_str(), &error.0));
+    let connected = connected.map_err(|error| login_error(&watched.transport, key.as_str(), &error));
     let is_logged_in = connected.as_ref().err().is_none_or(|error| error.kind == ConnectionErrorKind::Denied);
     if is_logged_in && let Some(user) = watched.ssh().and_then(SshTarget::known_user) {
         let _ = events.send(ClusterEvent::LoginUser(key.clone(), Text::from(user))).await;

@@ -53,7 +53,8 @@ pub(super) fn is_complete(session: &Session) -> bool {
 pub(super) mod tests {
     use super::*;
     use crate::app::App;
-    use crate::model::{Feed, Verdict};
+    use crate::model::Feed;
+    use crate::model::claim::Verdict;
     use crate::observe::FeedOptions;
     use crate::report::check::{self, CheckOptions};
     use crate::runtime::NodePool;

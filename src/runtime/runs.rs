@@ -53,7 +53,7 @@ impl RunRequest {
 
     /// Ends the command as not started, with the reason.
     pub fn refuse(self, why: &str) {
-        let exit = Exit::NotStarted(why.to_owned());
+        let exit = Exit::NotStarted(why.to_owned().into());
         let _ = self.answer.send(Finished { exit, stdout: Vec::new(), stderr: Vec::new() });
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crossterm::event::Event as Raw;
 use futures_util::StreamExt as _;
-use tokio::signal::unix::{SignalKind, signal};
+use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep, sleep_until};
 
@@ -22,7 +22,7 @@ use super::state::StateDir;
 use super::terminal::{self, FullScreen};
 use super::terminal_input::TerminalInput;
 use super::unmarked_paste::AfterEnter;
-use super::{fault_menu, input, unmarked_paste};
+use super::{fault_offers, input, unmarked_paste};
 use crate::app::App;
 use crate::app::NextScreen;
 use crate::app::event::Event;
@@ -165,96 +165,185 @@ async fn show_past(
     Ok(())
 }
 
-async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'_>) -> io::Result<WantedState> {
-    let SharedTerminal { guard, keys, interrupts, is_gone, is_ending } = console;
-    let mut continued = signal(SignalKind::from_raw(rustix::process::Signal::CONT.as_raw()))?;
-    let mut tick = interval(Duration::from_secs(1));
-    tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-    let first = if *is_ending {
-        ClusterEvent::Terminate.into()
-    } else if *is_gone {
-        ClusterEvent::HangUp.into()
-    } else {
-        let size = guard.size()?;
-        Event::Resize { columns: size.width, rows: size.height }
-    };
-    // A menu that is filled after it has opened would refuse the first key.
-    session.update_faults();
-    let mut changed = session.handle(first, guard);
-    let mut last_frame: Option<Instant> = None;
-    // A frame that the terminal has not taken yet.
-    let mut is_sending = false;
-    let mut hits = HitMap::default();
-    let mut outcome = Ok(None);
-    // A signal that has ended a prompt.
-    let mut pending = None;
-    let mut zone = super::clock::utc_offset_seconds();
-    while !changed.quit {
-        if let Some(wanted) = changed.logs_in.take() {
-            changed.draw = true;
-            pending = Box::pin(session.log_in(&wanted, keys, guard, interrupts)).await;
+/// What ends a wait of the event loop.
+enum Wake {
+    Interrupt(Interrupt),
+    /// hatui was suspended, and runs again.
+    Continued,
+    FrameTaken(io::Result<()>),
+    /// `None`: the terminal has ended.
+    Input(Option<io::Result<Raw>>),
+    FrameDue,
+    Second,
+    Event(Event),
+    /// The pool of nodes has ended.
+    NoMoreEvents,
+}
+
+/// The event loop of one session on the terminal.
+struct EventLoop<'s, 't> {
+    session: &'s mut MonitorSession,
+    terminal: &'s mut SharedTerminal<'t>,
+    continued: Signal,
+    seconds: Interval,
+    /// What the events so far ask for.
+    wanted: LoopAction,
+    last_frame: Option<Instant>,
+    /// Whether the terminal has not taken the last frame yet.
+    is_sending: bool,
+    hits: HitMap,
+    /// Why the terminal has failed, unless a signal explains it.
+    failure: Option<io::Error>,
+    /// The offset of the local time from UTC, in seconds.
+    zone: i32,
+}
+
+async fn event_loop(session: &mut MonitorSession, terminal: &mut SharedTerminal<'_>) -> io::Result<WantedState> {
+    let mut events = EventLoop::begin(session, terminal)?;
+    while !events.wanted.quit {
+        let signal_at_prompt = events.log_in_if_wanted().await;
+        if let Err(error) = events.draw_if_due() {
+            // A closed terminal fails before its signal arrives.
+            events.lose_terminal(Some(error));
         }
-        let due = last_frame.map_or_else(instant, |last| last + FRAME);
-        if changed.draw && !is_sending && !*is_gone && instant() >= due {
-            session.appearance = keys.adapted(session.appearance);
-            let failed = guard.draw(|frame| hits = ui::draw_with_hits(frame, &session.app, session.appearance)).err();
-            last_frame = Some(instant());
-            session.app.frame_sent();
-            is_sending = true;
-            changed.draw = false;
-            if let Some(error) = failed {
-                // A closed terminal fails before its signal arrives.
-                (*is_gone, outcome) = (true, Err(error));
-                changed = session.handle(ClusterEvent::HangUp, guard);
-                continue;
-            }
-        }
-        let wake_in = session.app.wake_at().map(|at| at.since(session.clock.now()));
-        let more = tokio::select! {
-            biased;
-            interrupt = async { if let Some(own) = pending.take() { own } else { interrupts.next().await } } => if interrupt == Interrupt::Gone {
-                // The signal explains a frame that has failed.
-                (*is_gone, outcome) = (true, Ok(None));
-                session.handle(ClusterEvent::HangUp, guard)
-            } else {
-                *is_ending = true;
-                session.handle(ClusterEvent::Terminate, guard)
-            },
-            _ = continued.recv() => session.handle(Event::Key(Key::Ctrl('l')), guard),
-            taken = terminal::frame_taken(), if is_sending && !*is_gone => if let Err(error) = taken {
-                (*is_gone, outcome) = (true, Err(error));
-                session.handle(ClusterEvent::HangUp, guard)
-            } else {
-                is_sending = false;
-                session.app.frame_taken(session.clock.now());
-                LoopAction::default()
-            },
-            raw = keys.next(), if !*is_gone => if let Some(Ok(raw)) = raw {
-                session.handle_input(raw, keys, &hits, guard).await
-            } else {
-                *is_gone = true;
-                session.handle(ClusterEvent::HangUp, guard)
-            },
-            // After the keys: one that waits to be read has followed at once.
-            () = sleep(wake_in.unwrap_or_default()), if wake_in.is_some() => session.handle(ClusterEvent::Tick, guard),
-            () = sleep_until(due), if changed.draw && !is_sending && !*is_gone => LoopAction::default(),
-            Some(event) = session.background.results.recv() => session.handle(event, guard),
-            event = session.events.recv() => match event {
-                Some(event) => session.handle(event, guard),
-                None => LoopAction { quit: true, ..LoopAction::default() },
-            },
-            _ = tick.tick() => {
-                session.follow_zone(&mut zone);
-                session.update_faults();
-                session.handle(ClusterEvent::Tick, guard)
-            }
+        let wake = match signal_at_prompt {
+            Some(interrupt) => Wake::Interrupt(interrupt),
+            None if events.wanted.quit => break,
+            None => events.wait().await,
         };
-        if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending && !*is_gone) {
-            return Ok(Some(wanted));
+        events.react(wake).await;
+        let wanted_state = events.session.app.take_wanted_state();
+        if wanted_state.is_some() && !events.terminal.is_ending && !events.terminal.is_gone {
+            return Ok(wanted_state);
         }
-        changed = LoopAction { draw: changed.draw || more.draw, ..more };
     }
-    outcome
+    events.failure.map_or(Ok(None), Err)
+}
+
+impl<'s, 't> EventLoop<'s, 't> {
+    fn begin(session: &'s mut MonitorSession, terminal: &'s mut SharedTerminal<'t>) -> io::Result<Self> {
+        let continued = signal(SignalKind::from_raw(rustix::process::Signal::CONT.as_raw()))?;
+        let seconds = watch_tick();
+        let first = if terminal.is_ending {
+            ClusterEvent::Terminate.into()
+        } else if terminal.is_gone {
+            ClusterEvent::HangUp.into()
+        } else {
+            let size = terminal.guard.size()?;
+            Event::Resize { columns: size.width, rows: size.height }
+        };
+        // A menu that is filled after it has opened would refuse the first key.
+        session.update_faults();
+        let wanted = session.handle(first, terminal.guard);
+        Ok(Self {
+            session,
+            terminal,
+            continued,
+            seconds,
+            wanted,
+            last_frame: None,
+            is_sending: false,
+            hits: HitMap::default(),
+            failure: None,
+            zone: super::clock::utc_offset_seconds(),
+        })
+    }
+
+    /// Returns a signal that has ended a prompt.
+    async fn log_in_if_wanted(&mut self) -> Option<Interrupt> {
+        let effect = self.wanted.logs_in.take()?;
+        self.wanted.draw = true;
+        let SharedTerminal { guard, keys, interrupts, .. } = self.terminal;
+        Box::pin(self.session.log_in(&effect, keys, guard, interrupts)).await
+    }
+
+    /// When the next frame may be drawn; `None`: none is wanted, or the terminal cannot take one.
+    fn frame_due(&self) -> Option<Instant> {
+        if !self.wanted.draw || self.is_sending || self.terminal.is_gone {
+            return None;
+        }
+        Some(self.last_frame.map_or_else(instant, |last| last + FRAME))
+    }
+
+    fn draw_if_due(&mut self) -> io::Result<()> {
+        if self.frame_due().is_none_or(|due| instant() < due) {
+            return Ok(());
+        }
+        let session = &mut *self.session;
+        session.appearance = self.terminal.keys.adapted(session.appearance);
+        let drawn =
+            self.terminal.guard.draw(|frame| self.hits = ui::draw_with_hits(frame, &session.app, session.appearance));
+        session.app.frame_sent();
+        self.last_frame = Some(instant());
+        self.is_sending = true;
+        self.wanted.draw = false;
+        drawn
+    }
+
+    /// Of several causes, the first in this order wins.
+    async fn wait(&mut self) -> Wake {
+        let has_terminal = !self.terminal.is_gone;
+        let frame_due = self.frame_due();
+        let timer = self.session.app.wake_at().map(|at| at.since(self.session.clock.now()));
+        tokio::select! {
+            biased;
+            interrupt = self.terminal.interrupts.next() => Wake::Interrupt(interrupt),
+            _ = self.continued.recv() => Wake::Continued,
+            taken = terminal::frame_taken(), if self.is_sending && has_terminal => Wake::FrameTaken(taken),
+            raw = self.terminal.keys.next(), if has_terminal => Wake::Input(raw),
+            // After the keys: one that waits to be read has followed at once.
+            () = sleep(timer.unwrap_or_default()), if timer.is_some() => Wake::Event(ClusterEvent::Tick.into()),
+            () = sleep_until(frame_due.unwrap_or_else(instant)), if frame_due.is_some() => Wake::FrameDue,
+            Some(result) = self.session.background.results.recv() => Wake::Event(result),
+            event = self.session.events.recv() => event.map_or(Wake::NoMoreEvents, |event| Wake::Event(event.into())),
+            _ = self.seconds.tick() => Wake::Second,
+        }
+    }
+
+    async fn react(&mut self, wake: Wake) {
+        match wake {
+            Wake::Interrupt(Interrupt::Gone) => self.lose_terminal(None),
+            Wake::Interrupt(_) => {
+                self.terminal.is_ending = true;
+                self.handle(ClusterEvent::Terminate);
+            }
+            Wake::Continued => self.handle(Event::Key(Key::Ctrl('l'))),
+            Wake::FrameTaken(Ok(())) => {
+                self.is_sending = false;
+                self.session.app.frame_taken(self.session.clock.now());
+            }
+            Wake::FrameTaken(Err(error)) => self.lose_terminal(Some(error)),
+            Wake::Input(Some(Ok(raw))) => {
+                let SharedTerminal { guard, keys, .. } = self.terminal;
+                let action = self.session.handle_input(raw, keys, &self.hits, guard).await;
+                self.wanted.add(action);
+            }
+            Wake::Input(_) => {
+                self.terminal.is_gone = true;
+                self.handle(ClusterEvent::HangUp);
+            }
+            Wake::FrameDue => {}
+            Wake::Second => {
+                self.session.follow_zone(&mut self.zone);
+                self.session.update_faults();
+                self.handle(ClusterEvent::Tick);
+            }
+            Wake::Event(event) => self.handle(event),
+            Wake::NoMoreEvents => self.wanted.quit = true,
+        }
+    }
+
+    fn handle(&mut self, event: impl Into<Event>) {
+        let action = self.session.handle(event, self.terminal.guard);
+        self.wanted.add(action);
+    }
+
+    /// `None`: a signal says so, which also explains an earlier failure.
+    fn lose_terminal(&mut self, failure: Option<io::Error>) {
+        self.terminal.is_gone = true;
+        self.failure = failure;
+        self.handle(ClusterEvent::HangUp);
+    }
 }
 
 /// The result of an event for the loop.
@@ -266,7 +355,14 @@ struct LoopAction {
     logs_in: Option<Effect>,
 }
 
-/// The ticks of a monitor that has no screen at the moment.
+impl LoopAction {
+    /// Adds the result of a later event.
+    fn add(&mut self, later: Self) {
+        *self = Self { quit: self.quit || later.quit, draw: self.draw || later.draw, logs_in: later.logs_in };
+    }
+}
+
+/// A tick each second.
 fn watch_tick() -> Interval {
     let mut tick = interval(Duration::from_secs(1));
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
@@ -348,14 +444,18 @@ impl MonitorSession {
 
     /// Tells the app which faults of the demo are possible now.
     fn update_faults(&mut self) {
-        let offers = self.demo.as_ref().filter(|_| !self.app.session.is_drill_on_stage()).map(fault_menu);
+        let offers = self
+            .demo
+            .as_ref()
+            .filter(|_| !self.app.session.is_drill_on_stage())
+            .map(|demo| fault_offers(&demo.fault_menu()));
         if let Some(offers) = offers.filter(|offers| offers != self.app.faults()) {
             self.send(Event::Faults(offers));
         }
     }
 
     fn inject(&mut self, key: char) {
-        if self.demo.as_ref().is_some_and(|demo| demo.press(key).is_err()) {
+        if self.demo.as_ref().is_some_and(|demo| demo.inject(key).is_err()) {
             self.send(ClusterEvent::Failed(Text::new("fault not possible now")));
         }
         self.update_faults();
@@ -382,8 +482,7 @@ impl MonitorSession {
             if !action.quit
                 && let Some(event) = input::event_of(&raw, hits)
             {
-                let next = self.handle(event, guard);
-                action = LoopAction { draw: action.draw || next.draw, ..next };
+                action.add(self.handle(event, guard));
             }
         }
         action

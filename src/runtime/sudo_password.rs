@@ -76,7 +76,7 @@ async fn try_sudo(node: &Transport, earlier: Option<SudoTrial>) -> Option<SudoTr
 /// `None`: the answer was empty.
 async fn read_password(node: &Transport, user: Option<&str>) -> Result<Option<Password>, FailedLogin> {
     Password::forbid_core_dumps();
-    let user = user.map(|user| format!(" for {user}")).unwrap_or_default();
+    let user = user.map_or_default(|user| format!(" for {user}"));
     let question = Text::from(format!("[sudo] password{user} on {}:", node.host()));
     match prompt::ask(&format!("{question} "), Echo::Off).await {
         Ok(typed) if !typed.is_empty() => Ok(Some(Password::new(typed))),

@@ -12,9 +12,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::Mutex as AsyncMutex;
 use tokio::time::{Instant, timeout};
 
+use super::SshTarget;
 use super::logins::LoginRefusal;
 use super::master::error_message;
-use super::{ConnectError, SshTarget};
+use crate::wire::TransportError;
 
 /// How long a trial keeps the next one waiting. It also waits for its node, which may be down. At this pace, a slow jump host
 /// adds a penalty of 5 s for each trial, and forgets 3 s of it.
@@ -39,12 +40,12 @@ struct JumpHost {
 }
 
 struct JumpTrial {
-    result: Result<(), ConnectError>,
+    result: Result<(), TransportError>,
     valid_until: Instant,
 }
 
 /// Fails if the jump host of a node refuses a login without a prompt, and if a trial has just shown that the node does.
-pub(super) async fn pass(target: &SshTarget) -> Result<(), ConnectError> {
+pub(super) async fn pass(target: &SshTarget) -> Result<(), TransportError> {
     let settings = target.settings().await;
     let Some(proxy) = settings.proxy() else { return Ok(()) };
     let name = format!("{proxy}\n{}", target.options.config_text);
@@ -65,7 +66,7 @@ pub(super) async fn pass(target: &SshTarget) -> Result<(), ConnectError> {
 }
 
 impl JumpHost {
-    async fn try_login(&self, target: &SshTarget) -> Result<(), ConnectError> {
+    async fn try_login(&self, target: &SshTarget) -> Result<(), TransportError> {
         let mut command = tokio::process::Command::new("ssh");
         command.args(["-S", "none", "-o", "ControlPersist=no", "-F"]).arg(target.options.config_file());
         command.args(target.destination()).arg("true").stdin(Stdio::null()).kill_on_drop(true);
@@ -77,11 +78,11 @@ impl JumpHost {
         let is_refused = LoginRefusal::of(&message).is_some();
         let is_closed = CLOSED_BY_PROXY.iter().any(|part| message.contains(part));
         let trial = if is_refused && is_closed {
-            JumpTrial { result: Err(ConnectError(message.clone())), valid_until: Instant::now() + REFUSED_FOR }
+            JumpTrial { result: Err(TransportError::Other(message.clone())), valid_until: Instant::now() + REFUSED_FOR }
         } else {
             JumpTrial { result: Ok(()), valid_until: Instant::now() + PASSED_FOR }
         };
         *self.last_trial.lock().unwrap_or_else(PoisonError::into_inner) = Some(trial);
-        if is_refused || is_closed { Err(ConnectError(message)) } else { Ok(()) }
+        if is_refused || is_closed { Err(TransportError::Other(message)) } else { Ok(()) }
     }
 }

@@ -87,16 +87,15 @@ impl Lanes {
         };
         let permit = tokio::select! {
             biased;
-            () = closed.wait() => return Err(Exit::NotStarted("connection lost".to_owned())),
+            () = closed.wait() => return Err(Exit::NotStarted("connection lost".into())),
             permit = timeout(limit, Arc::clone(semaphore).acquire_owned()) => permit,
         };
         match permit {
             Ok(Ok(permit)) => Ok(LanePermit(permit)),
             // A lane is never closed.
-            Ok(Err(_)) | Err(_) => Err(Exit::NotStarted(format!(
-                "{full} already running there, none ended within {} s",
-                limit.as_secs_f32()
-            ))),
+            Ok(Err(_)) | Err(_) => Err(Exit::NotStarted(
+                format!("{full} already running there, none ended within {} s", limit.as_secs_f32()).into(),
+            )),
         }
     }
 }

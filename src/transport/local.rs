@@ -41,7 +41,7 @@ impl LocalConnection {
         }
         let mut child = command.spawn().map_err(|error| match error.kind() {
             std::io::ErrorKind::NotFound => Exit::Code(127),
-            _ => Exit::NotStarted(error.to_string()),
+            _ => Exit::NotStarted(error.to_string().into()),
         })?;
         let pipes = (child.stdin.take(), child.stdout.take(), child.stderr.take());
         let (streams, ends) = streams();

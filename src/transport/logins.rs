@@ -6,13 +6,13 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use super::ConnectError;
 use super::lasting::{ControlSockets, LastingLogin, LoginFailure, NewHostKeys, folder};
 use super::master::end_master;
 use super::settings::SshSettings;
 use super::ssh::{NotShared, SshConnection, SshOptions, SshTarget};
 use super::sudo::NodeSudo;
-use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION, UNKNOWN_HOST_KEY};
+use crate::wire::TransportError;
+use crate::wire::UNKNOWN_HOST_KEY;
 
 /// How often a refused node is checked for a connection that somebody has opened.
 const SHARED_INTERVAL: Duration = Duration::from_secs(1);
@@ -163,10 +163,10 @@ impl SshTarget {
         })
     }
 
-    pub(super) async fn open(&self) -> Result<SshConnection, ConnectError> {
+    pub(super) async fn open(&self) -> Result<SshConnection, TransportError> {
         // ssh would take a host with a leading dash for an option.
         if self.host.starts_with('-') {
-            return Err(ConnectError(format!("invalid host name: {}", self.host)));
+            return Err(TransportError::Other(format!("invalid host name: {}", self.host)));
         }
         let borrowing = self.options.borrowing();
         if borrowing == Borrowing::Never {
@@ -178,7 +178,7 @@ impl SshTarget {
 
         let borrows = borrowing == Borrowing::First || self.is_refused();
         let mut shared = self.open_shared(borrows).await;
-        let mut error = ConnectError(LOGIN_NEEDED.to_owned());
+        let mut error = TransportError::LoginNeeded;
         if shared.is_err() && !self.awaits_login() {
             match self.open_own().await {
                 Err(refusal) if self.is_refused() => error = if self.awaits_login() { error } else { refusal },
@@ -191,15 +191,15 @@ impl SshTarget {
         shared.map_err(|why| match why {
             NotShared::Closed => error,
             NotShared::Silent if self.awaits_login() => error,
-            NotShared::Silent => ConnectError(format!("the shared connection does not answer; {error}")),
-            NotShared::Full => ConnectError(NO_FREE_SESSION.to_owned()),
+            NotShared::Silent => TransportError::Other(format!("the shared connection does not answer; {error}")),
+            NotShared::Full => TransportError::NoFreeSession,
         })
     }
 
-    async fn open_own(&self) -> Result<SshConnection, ConnectError> {
+    async fn open_own(&self) -> Result<SshConnection, TransportError> {
         let own = SshConnection::log_in(self).await;
         self.with_login(|login| {
-            login.refusal = own.as_ref().err().and_then(|error| LoginRefusal::of(&error.0));
+            login.refusal = own.as_ref().err().and_then(|error| LoginRefusal::of(&error.to_string()));
             if own.is_ok() {
                 login.kind = LoginKind::Key;
             }
@@ -250,7 +250,7 @@ impl SshTarget {
     }
 
     /// Connects, for the next [`Transport::connect`](super::Transport::connect).
-    pub(crate) async fn prepare(&self) -> Result<(), ConnectError> {
+    pub(crate) async fn prepare(&self) -> Result<(), TransportError> {
         self.keep_prepared(self.open().await?);
         Ok(())
     }
@@ -291,7 +291,7 @@ impl SshTarget {
         let login = LastingLogin { target: self, socket: &sockets.kept, limit: Some(limit), prompts: None };
         let trial = match super::jump_host::pass(self).await {
             Ok(()) => login.run(|_| ()).await,
-            Err(error) => Err(LoginFailure::Failed(error.0)),
+            Err(error) => Err(LoginFailure::Failed(error.to_string())),
         };
         let Err(LoginFailure::Failed(message)) = &trial else { return trial };
         if !self.options.may_ask() || LoginRefusal::of(message).is_none_or(|own| own == LoginRefusal::UnknownHost) {

@@ -6,9 +6,10 @@ use tokio::sync::mpsc::Sender;
 use tokio::time::{Duration, sleep};
 
 use super::lanes::LanePermit;
+use super::spawn_task;
 use super::streams::{ClosedSignal, Streams, streams};
-use super::{ConnectError, spawn_task};
 use crate::sim::machines::SimulatedMachines;
+use crate::wire::TransportError;
 use crate::wire::{Argv, Exit, Output, Stamp};
 
 /// The longest pause between two readings of the clock, which may run faster than real time.
@@ -114,11 +115,11 @@ pub(super) struct MachineConnection {
 }
 
 impl MachineConnection {
-    pub(super) fn open(machines: SharedMachines, hostname: String) -> Result<Self, ConnectError> {
+    pub(super) fn open(machines: SharedMachines, hostname: String) -> Result<Self, TransportError> {
         if machines.at_now(|machines| machines.is_reachable(&hostname)) {
             Ok(Self { machines, hostname })
         } else {
-            Err(ConnectError(format!("connect to host {hostname} port 22: No route to host")))
+            Err(TransportError::Other(format!("connect to host {hostname} port 22: No route to host")))
         }
     }
 

@@ -7,8 +7,9 @@ use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
+use super::SshTarget;
 use super::ssh::SocketFolder;
-use super::{ConnectError, SshTarget};
+use crate::wire::TransportError;
 
 /// How long a master without programs keeps running, in seconds, in case hatui cannot stop it.
 const PERSIST: u8 = 10;
@@ -27,10 +28,13 @@ pub(super) struct Master {
 
 impl Master {
     /// Logs in. If this is dropped before the login is complete, ssh is killed.
-    pub(super) async fn start(target: &SshTarget) -> Result<Self, ConnectError> {
+    pub(super) async fn start(target: &SshTarget) -> Result<Self, TransportError> {
         let folder = target.options.folder.0.path.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
         std::fs::DirBuilder::new().mode(0o700).create(&folder).map_err(|error| {
-            ConnectError(format!("cannot create the folder {} for ssh's control socket: {error}", folder.display()))
+            TransportError::Other(format!(
+                "cannot create the folder {} for ssh's control socket: {error}",
+                folder.display()
+            ))
         })?;
         let master = Self { folder, _parent: Arc::clone(&target.options.folder), ended: AtomicBool::new(false) };
         let log = master.folder.join("log");
@@ -39,7 +43,8 @@ impl Master {
         command.arg("-F").arg(target.options.config_file()).arg("-o").arg(format!("ControlPersist={PERSIST}s"));
         command.args(target.destination());
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).kill_on_drop(true);
-        let status = command.status().await.map_err(|error| ConnectError(format!("cannot start ssh: {error}")))?;
+        let status =
+            command.status().await.map_err(|error| TransportError::Other(format!("cannot start ssh: {error}")))?;
         if status.success() {
             return Ok(master);
         }
@@ -47,7 +52,7 @@ impl Master {
         master.ended.store(true, Ordering::Relaxed);
         let _ = std::fs::remove_dir_all(&master.folder);
         let message = error_message(&String::from_utf8_lossy(&log_bytes));
-        Err(ConnectError(if message.is_empty() { format!("ssh failed: {status}") } else { message }))
+        Err(TransportError::Other(if message.is_empty() { format!("ssh failed: {status}") } else { message }))
     }
 
     /// The control socket.

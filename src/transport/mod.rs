@@ -48,7 +48,8 @@ use ssh_config::ssh_config;
 pub(crate) use sudo::{NodeSudo, Password, SudoScope, SudoTrial};
 pub(crate) use task::spawn_task;
 
-use crate::wire::{Argv, Exit, NO_FREE_SESSION, Output};
+use crate::wire::TransportError;
+use crate::wire::{Argv, Exit, Output};
 use lanes::{LanePermit, LaneSizes, Lanes};
 use lifeline::{IfAbandoned, with_lifeline};
 use local::LocalConnection;
@@ -125,11 +126,6 @@ pub struct Process {
     input: Option<mpsc::Sender<Vec<u8>>>,
 }
 
-/// Why a connection failed, as reported by ssh or the system.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{0}")]
-pub struct ConnectError(pub String);
-
 impl Transport {
     pub(crate) fn ssh(&self) -> Option<&SshTarget> {
         if let Self::Ssh(target) = self { Some(target) } else { None }
@@ -146,7 +142,7 @@ impl Transport {
     }
 
     /// Connects, within `limit`. A longer `ConnectTimeout` in the options of ssh extends it.
-    pub async fn connect(&self, limit: Duration) -> Result<Connection, ConnectError> {
+    pub async fn connect(&self, limit: Duration) -> Result<Connection, TransportError> {
         let limit = if let Self::Ssh(target) = self { target.options.connect_limit(limit) } else { limit };
         let kind = async {
             match self {
@@ -163,7 +159,7 @@ impl Transport {
         };
         let kind = timeout(limit, kind)
             .await
-            .map_err(|_| ConnectError(format!("timed out after {} s", limit.as_secs())))??;
+            .map_err(|_| TransportError::Other(format!("timed out after {} s", limit.as_secs())))??;
         let (closed, close_signal) = ClosedSignal::channel();
         let is_shared = matches!(&kind, ConnectionKind::Ssh(connection) if connection.is_shared());
         let lanes = if is_shared { LaneSizes::SHARED } else { LaneSizes::OWN }.open();
@@ -178,7 +174,7 @@ impl Transport {
     }
 
     /// Connects for a session that watches a node, and can change it.
-    pub(crate) async fn connect_for_actions(&self, limit: Duration) -> Result<Connection, ConnectError> {
+    pub(crate) async fn connect_for_actions(&self, limit: Duration) -> Result<Connection, TransportError> {
         let mut connection = self.connect_with_rights(limit).await?;
         if let (Self::Ssh(target), ConnectionKind::Ssh(ssh)) = (self, &connection.kind)
             && ssh.is_shared()
@@ -186,7 +182,7 @@ impl Transport {
         {
             let reserved =
                 ReservedSession::open(ssh.session.clone(), connection.lanes.clone(), connection.close_signal.clone());
-            let timed_out = |_| ConnectError(format!("timed out after {} s", limit.as_secs()));
+            let timed_out = |_| TransportError::Other(format!("timed out after {} s", limit.as_secs()));
             connection.reserved = Some(timeout(limit, reserved).await.map_err(timed_out)?);
         }
         Ok(connection)
@@ -323,7 +319,7 @@ impl Connection {
 
     /// An action needs its preview and its checks, so they too get its session when no other is free.
     async fn start_in_reserve(&self, argv: &Argv, abandoned: IfAbandoned, refusal: Exit) -> Result<Process, Exit> {
-        let is_full = matches!(&refusal, Exit::NotStarted(why) if why.starts_with(NO_FREE_SESSION));
+        let is_full = refusal == Exit::NotStarted(TransportError::NoFreeSession);
         let reserved = self.reserved.as_ref().filter(|_| is_full).ok_or(refusal)?;
         self.launch(argv, Admission::Reserved(reserved, LANE_TIMEOUT), abandoned).await
     }

@@ -87,7 +87,7 @@ impl RecordedCib {
             _ => !argv.input().is_empty() && command.contains(&"hatui-preview"),
         };
         let local = start.args(command.iter().copied()).with_input(argv.input()).with_payload(argv.payload());
-        if stays_with_file { Ok(local) } else { Err(Exit::NotStarted("not available in a recorded state".to_owned())) }
+        if stays_with_file { Ok(local) } else { Err(Exit::NotStarted("not available in a recorded state".into())) }
     }
 }
 

@@ -11,7 +11,8 @@ use super::lanes::{Lane, Lanes};
 use super::ssh::SharedSession;
 use super::streams::{ClosedSignal, Streams};
 use super::{spawn_task, waiting_shell};
-use crate::wire::{Argv, Exit, NO_FREE_SESSION};
+use crate::wire::TransportError;
+use crate::wire::{Argv, Exit};
 
 /// The pause after a session was refused.
 const RETRY: Duration = Duration::from_millis(500);
@@ -50,9 +51,13 @@ impl ReservedSession {
                     return Ok((output, input));
                 }
             }
-            Err(Exit::NotStarted("connection lost".to_owned()))
+            Err(Exit::NotStarted("connection lost".into()))
         };
-        let busy = || Err(Exit::NotStarted(format!("another change already running there, or {NO_FREE_SESSION}")));
+        let busy = || {
+            Err(Exit::NotStarted(
+                format!("another change already running there, or {}", TransportError::NoFreeSession).into(),
+            ))
+        };
         timeout(limit, started).await.unwrap_or_else(|_| busy())
     }
 }

@@ -16,7 +16,7 @@ impl SshSettings {
         let mut command = tokio::process::Command::new("ssh");
         command.arg("-G").arg("-F").arg(config_file).args(target.destination());
         let output = command.stdin(Stdio::null()).stderr(Stdio::null()).kill_on_drop(true).output().await;
-        Self(String::from_utf8_lossy(&output.map(|output| output.stdout).unwrap_or_default()).into())
+        Self(String::from_utf8_lossy(&output.map_or_default(|output| output.stdout)).into())
     }
 
     /// The value of an option, whose name is in lower case.

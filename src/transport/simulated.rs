@@ -7,9 +7,10 @@ use tokio::sync::{Notify, mpsc};
 use tokio::time::{Duration, sleep};
 
 use super::lanes::LanePermit;
+use super::spawn_task;
 use super::streams::{ClosedSignal, Streams, streams};
-use super::{ConnectError, spawn_task};
-use crate::sim::{FaultMenuEntry, OutageMenuEntry, Sim};
+use crate::sim::{FaultMenuEntry, Sim};
+use crate::wire::TransportError;
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// A simulated cluster, shared by several connections. It runs by the given clock.
@@ -94,7 +95,7 @@ impl SimulatedCluster {
         self.shared.advance();
         let offer = {
             let mut state = self.shared.lock();
-            let offer = state.sim.faults().into_iter().find(|offer| offer.key == key).ok_or(NoSuchFault)?;
+            let offer = state.sim.fault_menu().into_iter().find(|offer| offer.key == key).ok_or(NoSuchFault)?;
             state.sim.inject(&offer.fault);
             offer
         };
@@ -110,19 +111,9 @@ impl SimulatedCluster {
         result
     }
 
-    /// The entries of the menu that follow those of [`Self::faults`].
-    pub(crate) fn outage_faults(&self) -> Vec<OutageMenuEntry> {
-        self.shared.lock().sim.outage_faults()
-    }
-
-    /// Injects what has this key, in either part of the menu.
-    pub fn press(&self, key: char) -> Result<(), NoSuchFault> {
-        self.shared.advance();
-        if !self.shared.lock().sim.inject_outage(key) {
-            return self.inject(key).map(drop);
-        }
-        self.shared.changed.notify_one();
-        Ok(())
+    /// Those of [`Self::faults`], and the entries of an outage.
+    pub(crate) fn fault_menu(&self) -> Vec<FaultMenuEntry> {
+        self.shared.lock().sim.fault_menu()
     }
 
     fn start(&self, node: &NodeKey, argv: &Argv) -> (mpsc::UnboundedReceiver<Output>, RunId) {
@@ -168,21 +159,21 @@ pub(super) struct SimulatedConnection {
 }
 
 impl SimulatedConnection {
-    pub(super) async fn open(cluster: SimulatedCluster, node: NodeKey) -> Result<Self, ConnectError> {
+    pub(super) async fn open(cluster: SimulatedCluster, node: NodeKey) -> Result<Self, TransportError> {
         let (mut output, run) = cluster.start(&node, &Argv::new("true"));
         let guard = CancelOnDrop { cluster: cluster.clone(), run };
         while let Some(piece) = output.recv().await {
             match piece {
                 Output::Exit(Exit::Code(_)) => return Ok(Self { cluster, node }),
                 Output::Exit(exit) => {
-                    let message = if let Exit::NotStarted(why) = exit { why } else { exit.to_string() };
-                    return Err(ConnectError(message));
+                    let message = if let Exit::NotStarted(why) = exit { why.to_string() } else { exit.to_string() };
+                    return Err(TransportError::Other(message));
                 }
                 Output::Stdout(_) | Output::Stderr(_) => {}
             }
         }
         drop(guard);
-        Err(ConnectError("connection lost".to_owned()))
+        Err(TransportError::Other("connection lost".to_owned()))
     }
 
     pub(super) fn start(&self, argv: &Argv, permit: LanePermit, mut closed: ClosedSignal) -> Streams {

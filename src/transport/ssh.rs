@@ -13,10 +13,11 @@ use super::lanes::LanePermit;
 use super::login_text::{LoginText, with_marker};
 use super::logins::Logins;
 use super::master::Master;
+use super::spawn_task;
 use super::ssh_config::connect_timeout;
 use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
-use super::{ConnectError, spawn_task};
-use crate::wire::{Argv, Exit, NO_FREE_SESSION};
+use crate::wire::TransportError;
+use crate::wire::{Argv, Exit};
 
 /// The time for the login, after the `ConnectTimeout` of ssh.
 const LOGIN_TIME: Duration = Duration::from_secs(10);
@@ -59,7 +60,7 @@ pub(super) struct SocketFolder(pub(super) OwnFolder);
 impl SshTarget {
     /// The node as on hatui's command line.
     pub(crate) fn address(&self) -> String {
-        let (host, user) = (&self.host, self.user.as_ref().map(|user| format!("{user}@")).unwrap_or_default());
+        let (host, user) = (&self.host, self.user.as_ref().map_or_default(|user| format!("{user}@")));
         match self.port {
             Some(port) if host.contains(':') => format!("{user}[{host}]:{port}"),
             Some(port) => format!("{user}{host}:{port}"),
@@ -137,7 +138,7 @@ pub(super) enum NotShared {
 pub(super) struct SharedSession(Arc<Session>);
 
 impl SshConnection {
-    pub(super) async fn log_in(target: &SshTarget) -> Result<Self, ConnectError> {
+    pub(super) async fn log_in(target: &SshTarget) -> Result<Self, TransportError> {
         super::jump_host::pass(target).await?;
         let master = Master::start(target).await?;
         Ok(Self { session: SharedSession::at(&master.socket()), master: Some(master) })
@@ -223,9 +224,9 @@ fn not_started(error: &openssh::Error) -> Exit {
     use openssh::Error::{ChildIo, CommandHasCwd, CommandHasEnv, InvalidCommand, SshMux};
     use openssh_mux_client_error::Error::PermissionDenied;
     match error {
-        _ if is_full(error) => Exit::NotStarted(format!("{NO_FREE_SESSION}: {}", error_message(error))),
+        _ if is_full(error) => Exit::NotStarted(TransportError::NoFreeSession),
         InvalidCommand | CommandHasEnv | CommandHasCwd | ChildIo(_) | SshMux(PermissionDenied(_)) => {
-            Exit::NotStarted(error_message(error))
+            Exit::NotStarted(error_message(error).into())
         }
         _ => Exit::Lost,
     }

@@ -20,6 +20,7 @@ pub(crate) use trial::SudoTrial;
 use super::starter::ProgramStarter;
 use super::streams::Streams;
 use super::{Lane, Transport, spawn_task};
+use crate::wire::TransportError;
 use crate::wire::{Argv, Exit, SudoRefusal};
 use call::{CallFailure, SudoCall};
 use rules::SudoRules;
@@ -197,7 +198,7 @@ impl NodeSudo {
     /// Waits until the calls before this one have ended.
     pub(super) async fn turn(self: &Arc<Self>) -> Result<SudoTurn, Exit> {
         let turn = Arc::clone(&self.turn).lock_owned().await;
-        let refused = || Exit::NotStarted(self.refusal().unwrap_or(SudoRefusal::Password).cause().to_owned());
+        let refused = || Exit::NotStarted(TransportError::Sudo(self.refusal().unwrap_or(SudoRefusal::Password)));
         let (password, is_accepted) = {
             let facts = self.facts();
             (facts.usable_password().cloned(), facts.is_accepted)
@@ -211,15 +212,15 @@ impl NodeSudo {
     }
 
     /// Notes the end of a call. Returns why its command was not started.
-    fn note_failure(&self, failure: &CallFailure, password: &Password) -> String {
+    fn note_failure(&self, failure: &CallFailure, password: &Password) -> TransportError {
         let mut facts = self.facts();
         let complaint = match failure {
-            CallFailure::Interrupted(why) => return why.clone(),
+            CallFailure::Interrupted(why) => return why.clone().into(),
             // A node that shuts down ends a call in many ways.
-            CallFailure::Unclear(why) if facts.is_accepted => return why.clone(),
-            CallFailure::Unclear(why) => why.clone(),
-            CallFailure::WrongPassword => "sudo has refused the password".to_owned(),
-            CallFailure::Refused(refusal) => refusal.cause().to_owned(),
+            CallFailure::Unclear(why) if facts.is_accepted => return why.clone().into(),
+            CallFailure::Unclear(why) => why.clone().into(),
+            CallFailure::WrongPassword => "sudo has refused the password".into(),
+            CallFailure::Refused(refusal) => TransportError::Sudo(*refusal),
         };
         match failure {
             // A node that boots can lack its directory service. The user decides when it is tried again.
@@ -230,7 +231,7 @@ impl NodeSudo {
         if !matches!(failure, CallFailure::Refused(SudoRefusal::NoRule | SudoRefusal::Terminal | SudoRefusal::NoExec)) {
             password.mark_refused(facts.is_accepted);
         }
-        facts.complaint = Some(complaint.clone());
+        facts.complaint = Some(complaint.to_string());
         self.renew();
         complaint
     }
@@ -268,7 +269,7 @@ impl SudoTurn {
             drop(self);
             Ok(streams)
         });
-        task.await.map_err(|error| error.to_string()).flatten().map_err(Exit::NotStarted)
+        task.await.map_err(|error| error.to_string().into()).flatten().map_err(Exit::NotStarted)
     }
 }
 

@@ -15,7 +15,7 @@ pub(super) fn command(name: &str, preparation: &str) -> Argv {
 pub(super) fn request(argv: &Argv) -> Result<Vec<u8>, Exit> {
     let arguments = argv.as_slice();
     if arguments.iter().any(|argument| argument.contains('\0')) {
-        return Err(Exit::NotStarted("an argument contains a zero byte".to_owned()));
+        return Err(Exit::NotStarted("an argument contains a zero byte".into()));
     }
     Ok(format!("{}\0{}\0{}{}", arguments.len(), arguments.join("\0"), argv.input(), argv.payload()).into_bytes())
 }

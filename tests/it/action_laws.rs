@@ -11,10 +11,10 @@ use std::time::Duration;
 
 use hatui::runtime::state::StateDir;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
 use hatui_app::app::screen::Overlay;
 use hatui_app::session::ClusterEvent;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_test_harness::case_count;

@@ -8,12 +8,13 @@ use crate::support::paint::{golden, painted};
 use hatui_action::action::intent::Intent;
 use hatui_action::action::{Danger, Outcome};
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_model::model::NodeState;
+use hatui_model::model::Progress;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 const MINUTE: Duration = Duration::from_mins(1);
@@ -379,7 +380,10 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
         type_command(&mut session, "drbd verify store ha-node-1");
         session.confirm("the verify").await;
         let is_running = |app: &App| {
-            app.session.live().state().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000))
+            app.session.live().state().replicas[0].volumes[0]
+                .syncs
+                .iter()
+                .any(|sync| sync.done > Some(Progress::from_percent(10.0)))
         };
         session.until("progress", MINUTE, is_running).await;
         assert!(action_page(&session.app).0.contains("verify at 1"));

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui_app::app::actions::Stage;
 use hatui_app::app::command::KEYS;
 use hatui_app::app::event::{Event, Hit};
 use hatui_app::app::screen::Overlay;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_ui::ui::Appearance;
 use hatui_ui::ui::hits::HitMap;

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
 use hatui_app::session::ClusterEvent;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::effect::Effect;
 use hatui_app::text::Key;
 use hatui_base::wire::Exit;

@@ -7,11 +7,11 @@ use std::time::Duration;
 use hatui_action::action::intent::Intent;
 use hatui_action::action::plan::ActionPlan;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::{CheckScope, ClusterEvent};
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_sim::Scenario;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
 use serde_json::Value;
@@ -185,7 +185,7 @@ async fn standby_that_commits_need_is_not_stopped_without_a_warning() {
     let mut session = with_answers(&[("ha-node-1", ANY_TWO)]).await;
     assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
     let plan = previewed(&mut session, "node standby ha-node-3").await;
-    assert!(remarks(&plan).contains("would hang: they need 2 standbys, and have 1"), "{}", remarks(&plan));
+    assert!(remarks(&plan).contains("would hang: they need 2 replicas, and have 1"), "{}", remarks(&plan));
     assert!(!crate::support::reports::plan_text(&session.app, 200, false).contains("no service interrupted"));
 }
 
@@ -195,7 +195,7 @@ const STALLED: &str = "role:slave|receiver:streaming|position:5";
 #[tokio::test(start_paused = true)]
 async fn standby_that_is_stalled_or_silent_does_not_replace_a_sound_one() {
     for (answers, remark) in [
-        (&[("ha-node-1", ANY_ONE), ("ha-node-3", STALLED)], "would hang: they need 1 standby, and have 0"),
+        (&[("ha-node-1", ANY_ONE), ("ha-node-3", STALLED)], "would hang: they need 1 replica, and have 0"),
         (&[("ha-node-1", ANY_ONE), ("ha-node-3", "no answer")], "commits of db not checked"),
     ] {
         let mut session = with_answers(answers).await;
@@ -249,7 +249,7 @@ async fn database_whose_commits_hang_counts_as_down() {
     session.confirm("the action").await;
     session.pass(Duration::from_secs(90)).await;
     let page = crate::support::reports::plan_text(&session.app, 200, false);
-    assert!(page.contains(" is down; fix: bring a standby back"), "{page}");
+    assert!(page.contains(" is down; fix: bring a replica back"), "{page}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -282,7 +282,7 @@ async fn switchover_counts_the_standbys_that_the_next_primary_needs() {
     assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
     for (node, hangs) in [("ha-node-2", true), ("ha-node-3", false)] {
         let text = remarks(&previewed(&mut session, &format!("resource move db-clone {node}")).await);
-        assert_eq!(text.contains("would hang: they need 3 standbys"), hangs, "{text}");
+        assert_eq!(text.contains("would hang: they need 3 replicas"), hangs, "{text}");
     }
 }
 

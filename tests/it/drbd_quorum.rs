@@ -5,11 +5,12 @@ use std::time::Duration;
 use crate::support::reports::plan_text;
 use hatui_action::action::catalog::plan;
 use hatui_action::forecast::preview::Preview;
-use hatui_action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
+use hatui_action::forecast::whatif::{Answer, Question, ResourceOutcome};
 use hatui_action::situation::remark::{Remark, RemarkLevel};
 use hatui_action::syntax::parse;
 use hatui_app::session::QueryKind;
 use hatui_model::model::NodeName;
+use hatui_model::model::claim::Verdict;
 
 use crate::previews::short_simulations::preview_output;
 use crate::support::key_session::Session;
@@ -156,7 +157,7 @@ fn what_if_counts_the_quorum_of_drbd() {
     for (options, question, stops) in table {
         let answer = answer(&two_copies(options, "Outdated"), question);
         let disk = answer.services.iter().find(|service| service.id.as_str() == "disk-clone").unwrap();
-        assert_eq!(answer.outlook == Outlook::Down, stops, "{answer:#?}");
+        assert_eq!(answer.outlook == Verdict::Critical, stops, "{answer:#?}");
         assert_eq!(disk.fate == ResourceOutcome::Down, stops, "{answer:#?}");
     }
 }

@@ -17,7 +17,7 @@ fn cases() -> impl Iterator<Item = &'static str> {
 }
 
 fn remark(remark: &Remark) -> String {
-    let fix = remark.fix.as_ref().map(|fix| format!(" (fix: {fix})")).unwrap_or_default();
+    let fix = remark.fix.as_ref().map_or_default(|fix| format!(" (fix: {fix})"));
     format!("{}: {}{fix}", remark.level, remark.text)
 }
 

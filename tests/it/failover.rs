@@ -4,12 +4,11 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui_action::forecast::whatif::Outlook;
 use hatui_app::app::App;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
 use serde_json::Value;
 
@@ -108,7 +107,7 @@ async fn failed_check_of_a_device_changes_every_answer() {
     wait(&mut session, "the matrix", |app| app.session.queries().is_over(QueryKind::Matrix)).await;
     let rows = session.app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows();
     let outlooks: Vec<_> = rows.iter().take(2).map(|row| row.answer.as_ref().unwrap().outlook).collect();
-    assert_eq!(outlooks, [Outlook::Down, Outlook::Fine]);
+    assert_eq!(outlooks, [Verdict::Critical, Verdict::Healthy]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -7,11 +7,13 @@ use crate::support::paint;
 use hatui_app::app::App;
 use hatui_app::session::ClusterKind;
 use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::Progress;
+use hatui_model::model::claim::Verdict;
 use hatui_model::model::cluster::findings::Severity;
 use hatui_model::model::reports::observation::{Observation, Observed};
 use hatui_model::model::{
     Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
-    NodeState, PeerVolume, Text, Verdict,
+    NodeState, PeerVolume, Text,
 };
 use hatui_model::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
 use hatui_ui::ui::{Appearance, Symbols, Theme};
@@ -563,7 +565,7 @@ fn json_and_events_of_drbdsetup_give_the_same_status() {
                                 node.display()
                             );
                         }
-                        let done = |peer: &PeerVolume| u64::from(peer.done.unwrap_or_default());
+                        let done = |peer: &PeerVolume| peer.done.unwrap_or_default().done_of(10_000);
                         assert!(done(json).abs_diff(done(events)) <= 500, "{}", node.display());
                         let counted = |volume: &PeerVolume| {
                             [volume.sent_kib, volume.received_kib, volume.pending, volume.unacked]
@@ -597,7 +599,10 @@ fn json_with_missing_or_new_keys_is_parsed_and_invalid_json_is_reported() {
     assert_eq!(resource.volumes[&3].disk, Some(DiskState::Other(Text::new("Gone"))));
     let peer = &resource.peers[&1].volumes[&3];
     assert_eq!(peer.resync_suspended, Some(vec![Text::new("user"), Text::new("peer")]));
-    assert_eq!((peer.done, peer.eta_s, peer.rate_kib_s, peer.out_of_sync_kib), (Some(10_000), None, Some(0), None));
+    assert_eq!(
+        (peer.done, peer.eta_s, peer.rate_kib_s, peer.out_of_sync_kib),
+        (Some(Progress::from_percent(100.0)), None, Some(0), None)
+    );
 
     for bad in ["[{\"name\":1}]", "{", "", "[{\"name\":\"a\u{1b}[2J\"}]", "[\"\u{9b}31m\"]"] {
         let mut bytes = hello(Feed::Drbd, "alpha");

@@ -1,14 +1,15 @@
 //! The first line is the worst line: of each preview and each answer, in each situation, as text and as JSON.
 
 use crate::support::reports::{plan_text, what_if_text};
-use hatui_action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
+use hatui_action::forecast::whatif::{self, Question, ResourceOutcome};
 use hatui_action::situation::remark::RemarkLevel;
 use hatui_action::syntax::parse;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
 use hatui_app::session::QueryKind;
+use hatui_app::session::actions::Stage;
+use hatui_model::model::claim::Verdict;
 use hatui_ui::report::{plan_json, what_if_json};
 use serde_json::Value;
 
@@ -84,7 +85,7 @@ fn each_answer_begins_with_its_worst_reason() {
             let context = format!("{}\n{first}\n{:?}", world.name, answer.reasons);
             let worst = answer.reasons.iter().rev().max_by_key(|reason| reason.level).unwrap();
             assert_eq!(answer.outlook, worst.level, "{context}");
-            assert!(worst.level == Outlook::Fine || first.ends_with(&worst.description), "{context}");
+            assert!(worst.level == Verdict::Healthy || first.ends_with(&worst.description), "{context}");
             assert!(first.ends_with(json["answers"][row]["headline"].as_str().unwrap()), "{context}");
             for service in answer.services.iter().filter(|service| !service.fence_device) {
                 assert!(service.fate != ResourceOutcome::Down || first.contains(service.id.as_str()), "{context}");

@@ -18,7 +18,7 @@ use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
 use hatui::transport::SimulatedCluster;
 use hatui_action::forecast::whatif::Question;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::Key;
 use hatui_base::wire::Stamp;

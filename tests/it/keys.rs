@@ -68,6 +68,7 @@ enum Expected {
     Asks(Effect),
 }
 use Expected::{Asks, Hides, Shows};
+use hatui_model::model::Relations;
 
 const TABLE: &[(&str, &str, Expected)] = &[
     // Views.
@@ -448,7 +449,7 @@ fn an_action_key_does_nothing_if_its_target_is_gone() {
     for node in [source, "ha-node-2", "ha-node-3"] {
         let rest = locations.iter().filter(|location| location.id != removed).cloned().collect();
         if situation.cluster.views().keys().any(|key| key.as_str() == node) {
-            situation.observe(node, [Observed::Locations(rest)]);
+            situation.observe(node, [Observed::Constraints { locations: rest, relations: Relations::default() }]);
         }
     }
     let mut app = app.with_cluster(situation.cluster);

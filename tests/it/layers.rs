@@ -226,13 +226,13 @@ fn import_past_a_floor_is_detected_in_every_form() {
 }
 
 #[test]
-fn the_parsers_use_nom_memchr_and_roxmltree_and_nothing_else() {
+fn the_parsers_use_only_their_libraries() {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/src");
     let mut found = Vec::new();
     sources(&src, &mut found);
     for path in found {
         let code = code(&path);
-        for name in CRATES.iter().filter(|name| !["nom", "memchr", "roxmltree"].contains(&name.as_str())) {
+        for name in CRATES.iter().filter(|name| !["jiff", "nom", "memchr", "roxmltree"].contains(&name.as_str())) {
             assert!(segments(&code, &format!("{name}::")).next().is_none(), "{} uses {name}", path.display());
         }
         for word in ["std::fs", "std::env", "std::time", "std::net", "std::process", "std::thread"] {

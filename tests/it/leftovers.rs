@@ -16,6 +16,7 @@ use hatui_app::session::ClusterEvent;
 use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::text::Key;
 use hatui_base::wire::{Argv, Exit, NodeKey, RunId};
+use hatui_model::model::cluster::findings::Severity;
 use hatui_model::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui_model::observe::FeedOptions;
 use hatui_test_harness::TempFolder;
@@ -152,8 +153,9 @@ async fn service_that_a_restart_has_left_stopped_is_down_until_either_fix() {
         session.until("the stop", MINUTE, |app| target(app, "web-app") == Some(Role::Stopped)).await;
         let mut next = session.kill_and_restart(StateDir::nowhere());
         next.pass(MINUTE).await;
-        let finding = format!("{:?}", next.finding("resource-down").unwrap());
-        assert!(finding.contains("Critical") && finding.contains(&format!("resource start {id}")), "{finding}");
+        let finding = next.finding("resource-down").unwrap();
+        assert_eq!(finding.severity, Severity::Critical);
+        assert!(format!("{:?}", finding.fix()).contains(&format!("resource start {id}")), "{finding:?}");
         assert_eq!(next.app.session.situation().services_down(), Some(vec![web()]));
 
         begin(&mut next, &if starts { Intent::Start(resource) } else { Intent::Stop(resource) }).await;
@@ -359,9 +361,12 @@ async fn quitting_before_the_first_command_changes_nothing() {
         session.perform(effect);
     }
     session
-        .until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui_app::app::actions::Stage::Ready { .. })))
+        .until("the preview", MINUTE, |app| {
+            matches!(stage(app), Some(hatui_app::session::actions::Stage::Ready { .. }))
+        })
         .await;
-    let name = stage(&session.app).and_then(hatui_app::app::actions::Stage::plan).unwrap().confirmation.name.clone();
+    let name =
+        stage(&session.app).and_then(hatui_app::session::actions::Stage::plan).unwrap().confirmation.name.clone();
     for effect in session.app.confirm_action(&name, true) {
         session.perform(effect);
     }
@@ -379,7 +384,9 @@ async fn without_a_journal_entry_the_command_is_not_run() {
         session.perform(effect);
     }
     session.run_until_verdict("the restart").await;
-    let Some(hatui_app::app::actions::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
+    let Some(hatui_app::session::actions::Stage::Over { verdict, .. }) = stage(&session.app) else {
+        panic!("not over")
+    };
     assert_eq!(verdict.outcome, hatui_action::action::Outcome::NotDone);
     let notes = verdict.notes.join("\n");
     assert!(notes.contains("the journal in ") && notes.contains("nothing was changed"), "{notes}");
@@ -525,7 +532,7 @@ async fn demotion_persists_until_undo() {
         promoted
     };
     begin(&mut session, &Intent::Demote(store.clone())).await;
-    let over = |app: &App| matches!(stage(app), Some(hatui_app::app::actions::Stage::Over { .. }));
+    let over = |app: &App| matches!(stage(app), Some(hatui_app::session::actions::Stage::Over { .. }));
     session.until("the verdict", 5 * MINUTE, over).await;
     assert!(!promoted(&session.app));
     // The verdict is still available if the page was closed just before the end.

@@ -9,7 +9,7 @@ use hatui::transport::SimulatedCluster;
 use hatui_app::app::App;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_sim::{FencePlatform, Scenario, Sim};
 use hatui_ui::report::check::CheckOptions;
 use hatui_ui::report::{check, metrics};

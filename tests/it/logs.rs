@@ -114,7 +114,7 @@ fn the_logs_about_a_resource_come_from_all_nodes() {
         (12, "Filesystem(web-fs)", "ERROR: Couldn't mount"),
     ];
     answer(&mut app, *first, Exit::Code(0), &journal(&lines));
-    answer(&mut app, *second, Exit::NotStarted("not connected".to_owned()), "");
+    answer(&mut app, *second, Exit::NotStarted("not connected".into()), "");
     let text = page_text(&app);
     assert!(text.contains("for web-ip on") && text.contains("Filesystem(web-fs): error: Couldn't mount"), "{text}");
     assert!(!text.contains("website"), "{text}");
@@ -137,7 +137,7 @@ fn lines_of_a_node_stay_when_it_no_longer_answers() {
     let runs = log_requests(&press(&mut app, "L"));
     answer(&mut app, runs[0].1, Exit::Code(0), &journal(&[(10, "kernel", "drbd store: last words")]));
     let runs = log_requests(&press(&mut app, "r"));
-    answer(&mut app, runs[0].1, Exit::NotStarted("not connected".to_owned()), "");
+    answer(&mut app, runs[0].1, Exit::NotStarted("not connected".into()), "");
     let text = page_text(&app);
     assert!(text.contains("last words") && text.contains("not connected"), "{text}");
 }

@@ -6,7 +6,7 @@ use crate::support::reports::plan_text;
 use hatui_app::session::CheckScope;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_sim::Scenario;
 use hatui_ui::report::metrics;
 

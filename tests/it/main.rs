@@ -1,7 +1,5 @@
 //! The tests that mostly compute: the library on recorded output, on the simulators, and compared with the real tools.
 #![expect(
-    clippy::unwrap_used,
-    clippy::expect_used,
     clippy::disallowed_methods,
     reason = "tests use real files, clocks and processes, and end at what they cannot set up"
 )]

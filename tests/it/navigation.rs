@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui_app::app::actions::Stage;
 use hatui_app::app::command::{Command, HelpGroup, KEYS, KeyPage};
 use hatui_app::app::{App, Pane};
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_ui::ui::{self, Appearance};
 

@@ -9,9 +9,10 @@ use hatui_app::app::screen::Overlay;
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
 use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::claim::Verdict;
 use hatui_model::model::cluster::headline::headline;
 use hatui_model::model::reports::observation::{Observation, Observed};
-use hatui_model::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict};
+use hatui_model::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text};
 
 /// The healthy pair with DRBD, after `change` has replaced or dropped each observation. No node reports a cluster node name.
 fn pair(change: impl Fn(Observed) -> Option<Observed>) -> (Cluster, Stamp) {
@@ -30,14 +31,14 @@ fn pair(change: impl Fn(Observed) -> Option<Observed>) -> (Cluster, Stamp) {
 }
 
 fn error(kind: ConnectionErrorKind) -> ConnectionError {
-    ConnectionError { kind, cause: Text::new("as the tool says"), hint: Text::new("") }
+    ConnectionError { kind, cause: Text::new("as the tool says"), hint: Text::new(""), obstacle: None }
 }
 
 /// Replaces Pacemaker's data by an error, and keeps Corosync's if it runs.
 fn without_status(kind: ConnectionErrorKind, has_corosync: bool) -> impl Fn(Observed) -> Option<Observed> {
     move |observed| match observed {
         Observed::Pacemaker(_) => Some(Observed::NoPacemaker(error(kind))),
-        Observed::Cib(_) | Observed::Options(_) | Observed::Locations(_) => None,
+        Observed::Cib(_) | Observed::Options(_) | Observed::Constraints { .. } => None,
         Observed::Quorum(_) | Observed::Links(_) if !has_corosync => None,
         other => Some(other),
     }

@@ -14,6 +14,7 @@ use hatui_app::session::effect::CommandLine;
 use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::{Page, Tone};
 use hatui_base::wire::{Exit, NodeKey, Stamp};
+use hatui_model::model::Progress;
 use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::tools::pacemaker::tree::ResourcePath;
 use hatui_model::model::*;
@@ -191,7 +192,7 @@ fn replication_page_lists_worst_volumes_and_connections_first() {
             let volume = peer.volumes.get_mut(&9).unwrap();
             volume.replication = Some(if source { Replication::SyncSource } else { Replication::SyncTarget });
             volume.disk = Some(if source { DiskState::Inconsistent } else { DiskState::UpToDate });
-            (volume.done, volume.out_of_sync_kib) = (Some(6250), Some(1_572_864));
+            (volume.done, volume.out_of_sync_kib) = (Some(Progress::from_percent(62.5)), Some(1_572_864));
             (volume.rate_kib_s, volume.eta_s) = (Some(42_000), Some(37));
         });
     });

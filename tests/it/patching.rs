@@ -11,6 +11,7 @@ use hatui_app::app::screen::Overlay;
 use hatui_app::session::ClusterEvent;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
+use hatui_model::model::Finding;
 use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_ui::ui::Appearance;
 
@@ -297,7 +298,7 @@ async fn other_operator_sees_the_run_and_gets_no_advice_against_it() {
     second.pass(Duration::from_secs(30)).await;
     let mark = second.finding("run-in-progress").unwrap();
     assert!(mark.title.contains("rolling run") && mark.title.contains("ha-node-2"), "{mark:#?}");
-    let all = format!("{:?}", second.app.session.live().findings());
+    let all = format!("{:?}", second.app.session.live().findings().iter().map(Finding::fix).collect::<Vec<_>>());
     assert!(all.contains("cluster rolling --resume") && !all.contains("cluster start"), "{all}");
     order(&mut second, "ha-node-1 -- true");
     until_shown(&mut second, "refused: ").await;
@@ -450,7 +451,7 @@ async fn resume_during_an_outage_only_brings_the_node_back() {
     let mut session = bad_upgrade().await;
     until_shown(&mut session, "UNEXPECTED").await;
     let mut session = restarted(session).await;
-    let finding = format!("{:?}", session.finding("resource-failed").unwrap());
+    let finding = format!("{:?}", session.finding("resource-failed").unwrap().fix());
     assert!(!serves(&session, 0) && finding.contains("remove hatui-ban-"), "{finding}");
     let preview = begin(&mut session, "--resume").await;
     assert!(preview.contains("web is down, so this only brings ha-node-1 back"), "{preview}");

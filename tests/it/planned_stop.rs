@@ -5,7 +5,7 @@ use std::time::Duration;
 use hatui::runtime::state::StateDir;
 use hatui_app::text::{Key, clock};
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
 
 use crate::support::key_session::Session;

@@ -29,7 +29,7 @@ fn send(app: &mut App, event: impl Into<Event>) -> Vec<Effect> {
 fn read_only() -> App {
     let mut app = scene(HEALTHY).read_only(true);
     let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
-    let cluster = app.title().map(ToString::to_string).unwrap_or_default();
+    let cluster = app.title().map_or_default(ToString::to_string);
     let entry = JournalEntry::new((&cluster, Vec::new()), "move web to ha-node-2", 1, &left);
     send(&mut app, ClusterEvent::Past { left: vec![entry], times: Vec::new() });
     send(&mut app, ClusterEvent::Tick);

@@ -8,7 +8,7 @@ use crate::support::situations::{Situation, all, named};
 use hatui_model::model::cluster::headline::headline;
 use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::*;
-use hatui_ui::report::{TextOptions, VERSION, exit_code, json, line, text};
+use hatui_ui::report::{TextOptions, VERSION, json, line, text};
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
@@ -198,7 +198,7 @@ fn json_keys_are_present_without_data() {
 fn the_json_contains_the_exit_code() {
     for situation in all() {
         let value = status_json(&situation);
-        assert_eq!(value["exit_code"], exit_code(situation.cluster.verdict()), "{}", situation.name);
+        assert_eq!(value["exit_code"], situation.cluster.verdict().exit_code(), "{}", situation.name);
         let verdict = situation.cluster.verdict().word().to_lowercase();
         assert_eq!(value["verdict"], verdict, "{}", situation.name);
     }

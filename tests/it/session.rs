@@ -14,6 +14,7 @@ use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_app::text::Key;
 use hatui_base::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_model::model::Progress;
 use hatui_model::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui_model::observe::FeedOptions;
 use hatui_sim::{Scenario, Sim};
@@ -201,7 +202,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     assert!(begins.contains("resync, ") || begins.contains("resync 0.0 %"), "{begins}");
     let healthy = |app: &App| {
         assert_not_split(app);
-        app.session.live().verdict() == hatui_model::model::Verdict::Healthy
+        app.session.live().verdict() == hatui_model::model::claim::Verdict::Healthy
     };
     session.until("healthy again", Duration::from_secs(200), healthy).await;
     let log: Vec<String> = session
@@ -222,7 +223,7 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
     let scenario = format!("drbd_84 = true\n{}", include_str!("../../crates/sim/src/scenarios/two-nodes.toml"));
     let mut session = Session::with_scenario("two-nodes", &Scenario::from_toml(&scenario).unwrap());
     session.all_live().await;
-    let live = |app: &App| app.session.live().verdict() == hatui_model::model::Verdict::Healthy;
+    let live = |app: &App| app.session.live().verdict() == hatui_model::model::claim::Verdict::Healthy;
     session.until("healthy", Duration::from_secs(10), live).await;
     session.keys("!d");
     let logged = |app: &App| {
@@ -234,7 +235,9 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
     let volume = |app: &App| app.session.live().state().replicas[0].volumes[0].clone();
     session.until("changes", Duration::from_mins(30), |app| volume(app).out_of_sync_kib > Some(100_000)).await;
     session.keys("!w!c");
-    let is_halfway = |app: &App| volume(app).syncs.iter().any(|sync| sync.done > Some(3000) && sync.eta_s.is_some());
+    let is_halfway = |app: &App| {
+        volume(app).syncs.iter().any(|sync| sync.done > Some(Progress::from_percent(30.0)) && sync.eta_s.is_some())
+    };
     session.until("progress", Duration::from_mins(1), is_halfway).await;
 }
 
@@ -258,7 +261,7 @@ async fn on_demand_command_always_gets_exit_status() {
         let name = Argv::new("crm_node").arg("-n");
         session.pool.start_run(node, name, Lane::Command, Duration::from_secs(limit))
     };
-    let not_connected = Exit::NotStarted("not connected".to_owned());
+    let not_connected = Exit::NotStarted("not connected".into());
     // While the first attempt to connect runs.
     let receiver = start_query(&session, &first, 5);
     assert_eq!(wait_for_exit(&mut session, receiver).await, (not_connected.clone(), Duration::ZERO));
@@ -267,7 +270,7 @@ async fn on_demand_command_always_gets_exit_status() {
     let (exit, took) = wait_for_exit(&mut session, receiver).await;
     assert!(exit == Exit::Code(0) && took < Duration::from_secs(1), "{exit} {took:?}");
     let receiver = session.pool.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
-    assert_eq!(wait_for_exit(&mut session, receiver).await.0, Exit::NotStarted("node not monitored".to_owned()));
+    assert_eq!(wait_for_exit(&mut session, receiver).await.0, Exit::NotStarted("node not monitored".into()));
     // The promoted node freezes: nothing answers there any more.
     session.keys("!z");
     let (late, dropped, lost) =

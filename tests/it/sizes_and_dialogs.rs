@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_ui::ui::Appearance;
 

@@ -231,7 +231,7 @@ impl World {
             let [now, report] =
                 [self, earlier].map(|world| read_copies(NONCE, world.output(index).as_bytes(), &store, at).unwrap());
             let identity = Identity { host: Text::new(node), name: Some(NodeName::new(node)), uid: Some(0) };
-            let status = DrbdStatus { resources: [(store.clone(), now.status)].into() };
+            let status = DrbdStatus { resources: [(store.clone(), now.status)].into(), values: Vec::new() };
             for observed in [
                 Observed::Contact(Contact::Connected),
                 Observed::Hello(Feed::Drbd, identity),

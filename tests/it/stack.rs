@@ -10,11 +10,11 @@ use std::time::Duration;
 use hatui::runtime::state::StateDir;
 use hatui_action::action::{Danger, Outcome, Statement};
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::pages::action_to_copy;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_sim::Scenario;
 
 use crate::support::key_session::{Session, is_page_stable, stage};

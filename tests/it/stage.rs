@@ -8,10 +8,10 @@ use crate::support::key_session::{Session, stage};
 use crate::support::paint::{golden, painted, screen_text};
 use crate::support::world::World;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::{Event, FaultOffer};
 use hatui_app::app::screen::Overlay;
 use hatui_app::session::ClusterKind;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_model::model::{Member, NodeName};
 use hatui_ui::ui::{Appearance, Symbols, Theme};
@@ -82,7 +82,7 @@ async fn caption_tells_the_failover_and_the_dead_node_waits_for_a_key() {
     session.press(&[Key::Char('!'), Key::Char('K')]);
     assert!(text(&mut session).contains("Power off ha-node-1"));
 
-    session.demo.press('K').unwrap();
+    session.demo.inject('K').unwrap();
     for caption in
         ["Fencing ha-node-1: switching it off", "Starting web on ha-node-2", "web runs on ha-node-2, without ha-node-1"]
     {

@@ -192,7 +192,7 @@ impl World {
         let step = steps.position(|step| step.job == *job && step.description.ends_with(node.as_str())).unwrap();
         let seconds = if self.steps[step].lingers { 60 } else { 2 };
         let fault = self.faults.iter().position(|(_, at)| *at == step).map(|at| self.faults.remove(at).0);
-        let not_started = || Exit::NotStarted("no connection".to_owned());
+        let not_started = || Exit::NotStarted("no connection".into());
         // The job's duration in seconds, whether it takes effect, and its reported result.
         let ends: Vec<(u64, bool, Option<Exit>)> = match fault {
             None | Some(Fault::Cancelled) => vec![(seconds, true, Some(Exit::Code(0)))],
@@ -327,7 +327,7 @@ fn independent_steps_run_in_parallel() {
 fn a_step_that_could_not_start_is_tried_again_after_growing_pauses() {
     let mut world = World::new(&[]);
     let mut run = Run::new(vec![steps().swap_remove(0)]);
-    let exit = Exit::NotStarted("connection refused".to_owned());
+    let exit = Exit::NotStarted("connection refused".into());
     let refused = JobResult { exit: &exit, stdout: b"", message: "" };
     let mut starts = Vec::new();
     for second in 0..10 {

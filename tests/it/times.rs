@@ -5,11 +5,12 @@ use std::time::Duration;
 use hatui::runtime::state::StateDir;
 use hatui_action::action::intent::Intent;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::screen::Overlay;
 use hatui_app::session::DurationRecord;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
-use hatui_model::model::{NodeName, NodeState, ResourceId, Verdict};
+use hatui_model::model::claim::Verdict;
+use hatui_model::model::{NodeName, NodeState, ResourceId};
 use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::{Session, stage};

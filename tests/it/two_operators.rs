@@ -7,7 +7,7 @@ use hatui::runtime::state::StateDir;
 use hatui_action::action::Outcome;
 use hatui_action::syntax::parse;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 
 use crate::support::key_session::{Session, stage};
 

@@ -5,10 +5,10 @@ use std::time::Duration;
 use crate::support::reports::plan_text;
 use hatui::runtime::state::StateDir;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::pages::page;
 use hatui_app::app::screen::Overlay;
 use hatui_app::session::CheckScope;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 

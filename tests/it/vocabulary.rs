@@ -164,7 +164,11 @@ fn no_text_uses_a_replaced_term() {
     paths.extend(documents.map(|name| root.join(name)));
     let mut found = Vec::new();
     for path in paths {
-        let file = std::fs::read_to_string(&path).unwrap();
+        let mut file = std::fs::read_to_string(&path).unwrap();
+        if path.ends_with("CHANGELOG.md") {
+            // Its tables lead from old keys to new ones.
+            file = file.split_inclusive('\n').filter(|line| !line.trim_start().starts_with('|')).collect();
+        }
         let text = searchable_text(&file, path.extension().is_some_and(|end| end == "rs").then_some(&code));
         for (term, instead) in TERMS {
             if let Some(rest) = find(&text, term) {
@@ -198,14 +202,15 @@ const ACTION_WORDS: &str = "cluster|node|resource|drbd|stonith|constraint|proper
 const SPELLED_COMMANDS: [&str; 6] = [
     // Not a fix: it names the cause.
     "edit/prepare/cluster_file.rs: hatui provision",
+    // It is of the type `&'static str`.
+    "model/reports/connection.rs: hatui sudoers",
     // Not a fix: it is a comment in the CIB.
     "model/tools/cib/edit/branch.rs: hatui undo",
     // It prints the typed commands.
     "model/values/fixes/remedy.rs: hatui plan",
     "model/values/fixes/remedy.rs: hatui status",
-    // Both are of the type `&'static str`.
-    "model/reports/connection.rs: hatui sudoers",
-    "model/values/phrases.rs: hatui sudoers",
+    // It is of the type `&'static str`.
+    "observe/errors.rs: hatui sudoers",
 ];
 
 #[test]

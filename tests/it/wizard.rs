@@ -17,7 +17,7 @@ use hatui_app::text::Key;
 use hatui_base::wire::{Exit, Stamp};
 use hatui_provision::draft::Draft;
 use hatui_provision::spec::Spec;
-use hatui_provision::{ApplyOrder, Facts, Machine, MachineDetails, Probe, plan_erasing, read_machine};
+use hatui_provision::{ApplyOrder, Facts, Machine, Probe, plan_erasing, read_machine};
 use hatui_ui::ui::{Appearance, Symbols, Theme, draw_wizard, draw_wizard_with_hits};
 use hatui_ui::wizard::event::{Discovery, WizardEffect, WizardEvent};
 use hatui_ui::wizard::{Wizard, WizardPage};
@@ -154,8 +154,7 @@ fn running_text(screen: &str) -> String {
 
 /// Blank machines that are as described, and a libvirt host for new ones.
 fn report(spec: Spec, change: fn(&mut Facts)) -> Discovery {
-    let without_site =
-        |index| Machine { details: without_directory("/var/www/html"), ..provision_fixtures::blank(&spec, index) };
+    let without_site = |index| provision_fixtures::blank_with(&spec, index, without_directory("/var/www/html"));
     let mut facts = provision_fixtures::facts([0, 1].map(without_site));
     let mut images = Vec::new();
     if spec.machines.is_some() {
@@ -168,11 +167,11 @@ fn report(spec: Spec, change: fn(&mut Facts)) -> Discovery {
 }
 
 /// What a machine reports of a directory that it does not have.
-fn without_directory(path: &str) -> MachineDetails {
+fn without_directory(path: &str) -> Machine {
     let nonce = "0123456789abcdef";
     let frame = format!("directory content=missing real={path} bytes={}\n{path}", path.len());
     let output = format!("@hatui {nonce} {frame}\n@hatui {nonce} bye\n");
-    read_machine(nonce, output.as_bytes(), NOW, NOW).unwrap().details
+    read_machine(nonce, output.as_bytes(), NOW, NOW).unwrap()
 }
 
 /// Puts a file system on the data disks.

@@ -1,6 +1,5 @@
 //! The tests that mostly wait for real processes: the binary in a terminal and in scripts, sshd, sudo, the watchers.
 #![expect(
-    clippy::unwrap_used,
     clippy::disallowed_methods,
     reason = "tests use real files, clocks and processes, and end at what they cannot set up"
 )]

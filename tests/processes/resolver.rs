@@ -71,7 +71,7 @@ impl Generator {
         }
         sets.push(id);
         let scores = ["0", "5", "-5", "INFINITY"];
-        let score = scores.get(self.rng.below(8)).map(|score| format!(r#" score="{score}""#)).unwrap_or_default();
+        let score = scores.get(self.rng.below(8)).map_or_default(|score| format!(r#" score="{score}""#));
         let mut xml = format!(r#"<{tag} id="i{id}"{score}>"#);
         let has_rule = name != "timeout" && self.rng.once_in(4);
         if has_rule {

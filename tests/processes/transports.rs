@@ -11,9 +11,10 @@ use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::{Clock, NodePool};
 use hatui::transport::{Connection, Lane, SimulatedCluster, SshOptions, SshTarget, Transport};
 use hatui_app::session::ClusterEvent;
+use hatui_base::wire::TransportError;
 use hatui_base::wire::{Argv, Exit, NodeKey, Output};
 use hatui_model::model::{ConnectionErrorKind, Contact, Feed};
-use hatui_model::observe::{FeedOptions, connection_error, node_program, watch_argv};
+use hatui_model::observe::{FeedOptions, node_program, transport_error, watch_argv};
 use hatui_parsers::frame::Nonce;
 use hatui_sim::{Scenario, Sim};
 use hatui_test_harness::{TempFolder, terminal};
@@ -110,7 +111,11 @@ async fn check_cancelled_programs_keep_to_their_lane(connection: &Connection) {
         let soon = Duration::from_millis(150);
         match connection.run(&endless, Lane::Command, soon).await.exit {
             Exit::TimedOut => timed_out += 1,
-            Exit::NotStarted(reason) if reason.starts_with("three commands already running there") => full += 1,
+            Exit::NotStarted(TransportError::Other(reason))
+                if reason.starts_with("three commands already running there") =>
+            {
+                full += 1;
+            }
             other => panic!("a command that does not end: {other}"),
         }
         assert_eq!(connection.run(&Argv::new("true"), Lane::Action, LIMIT).await.exit, Exit::Code(0));
@@ -265,7 +270,7 @@ async fn configured_connect_timeout_extends_the_deadline() {
         let options = [("connecttimeout".to_owned(), value.to_owned())];
         let options = Arc::new(SshOptions::prepare(&directory, None, &options).unwrap());
         let transport = Transport::Ssh(SshTarget { host: "127.0.0.1".to_owned(), user: None, port, options });
-        assert_eq!(transport.connect(LIMIT).await.unwrap_err().0, format!("timed out after {seconds} s"));
+        assert_eq!(transport.connect(LIMIT).await.unwrap_err().to_string(), format!("timed out after {seconds} s"));
     }
 }
 
@@ -276,7 +281,7 @@ async fn ssh_rejects_unknown_host_key_and_classifies_errors() {
         let start = Instant::now();
         let error = sshd.transport(key, known).connect(LIMIT).await.unwrap_err();
         assert!(start.elapsed() < Duration::from_secs(10), "{error}");
-        connection_error("127.0.0.1", &error.0).kind
+        transport_error("127.0.0.1", &error).kind
     };
     assert_eq!(fails("user", "empty").await, ConnectionErrorKind::HostKey);
     assert_eq!(std::fs::read_to_string(sshd.folder.join("empty")).unwrap(), "", "a host key was written down");
@@ -284,7 +289,7 @@ async fn ssh_rejects_unknown_host_key_and_classifies_errors() {
     let Transport::Ssh(target) = sshd.transport("user", "known") else { unreachable!() };
     let nobody = Transport::Ssh(SshTarget { port: Some(1), ..target.clone() });
     let error = nobody.connect(LIMIT).await.unwrap_err();
-    assert_eq!(connection_error("127.0.0.1", &error.0).kind, ConnectionErrorKind::Unreachable, "{error}");
+    assert_eq!(transport_error("127.0.0.1", &error).kind, ConnectionErrorKind::Unreachable, "{error}");
     let option = Transport::Ssh(SshTarget { host: "-oProxyCommand=true".to_owned(), ..target });
     assert!(option.connect(LIMIT).await.is_err());
 }
@@ -363,10 +368,7 @@ async fn commands_block_nothing_and_end_with_their_connection() {
     assert_eq!(run("true", Lane::Check, LIMIT).await.unwrap().exit, Exit::Code(0), "a check of an action waits");
     // The three still run, so nothing has waited for them.
     let fourth = run("true", Lane::Command, Duration::from_millis(300)).await.unwrap();
-    assert_eq!(
-        fourth.exit,
-        Exit::NotStarted("three commands already running there, none ended within 0.3 s".to_owned())
-    );
+    assert_eq!(fourth.exit, Exit::NotStarted("three commands already running there, none ended within 0.3 s".into()));
     until("beats of all feeds", LIMIT, || beats.load(Ordering::Relaxed) > before + 6).await;
     // One command is cancelled.
     let [first, second, third] = three;
@@ -380,7 +382,7 @@ async fn commands_block_nothing_and_end_with_their_connection() {
     let lost = timeout(LIMIT, contacts.recv()).await.unwrap().unwrap();
     assert!(matches!(lost, Contact::Lost { .. }), "{lost:?}");
     let finished = run("true", Lane::Action, LIMIT).await.unwrap();
-    assert_eq!(finished.exit, Exit::NotStarted("not connected".to_owned()));
+    assert_eq!(finished.exit, Exit::NotStarted("not connected".into()));
     sshd.signal_daemon("-CONT");
     assert_eq!(timeout(LIMIT, contacts.recv()).await.unwrap(), Some(Contact::Connected));
     assert_eq!(run("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
@@ -407,7 +409,7 @@ async fn hung_sshd_times_out_and_leaves_no_master() {
     };
     let again = async {
         let error = sshd.transport("user", "known").connect(LIMIT).await.unwrap_err();
-        assert_eq!(connection_error("127.0.0.1", &error.0).kind, ConnectionErrorKind::Unreachable, "{error}");
+        assert_eq!(transport_error("127.0.0.1", &error).kind, ConnectionErrorKind::Unreachable, "{error}");
         start.elapsed()
     };
     let left = async {
@@ -433,7 +435,7 @@ async fn hung_login_times_out_and_leaves_no_ssh() {
     until("ssh at the login", LIMIT, || sshd.processes().iter().any(|(_, line)| line.contains("sleep 60"))).await;
     assert_eq!(sshd.masters(), 1);
     let error = connect.await.unwrap().unwrap_err();
-    assert_eq!(error.0, "timed out after 20 s");
+    assert_eq!(error.to_string(), "timed out after 20 s");
     until("no ssh", LIMIT, || sshd.masters() == 0).await;
 }
 
@@ -489,7 +491,7 @@ async fn unknown_jump_host_key_fails_without_prompt() {
     let start = Instant::now();
     let error = through.connect(LIMIT).await.unwrap_err();
     assert!(start.elapsed() < Duration::from_secs(10), "{error}");
-    let kind = connection_error("beyond.invalid", &error.0).kind;
+    let kind = transport_error("beyond.invalid", &error).kind;
     assert!(matches!(kind, ConnectionErrorKind::Jump | ConnectionErrorKind::HostKey), "{kind:?}: {error}");
 }
 
@@ -517,7 +519,9 @@ async fn simulator_meets_applicable_contract() {
         streams.push(connection.start(&argv, Lane::Stream).await.unwrap());
     }
     let start = Instant::now();
-    let Err(Exit::NotStarted(reason)) = connection.start(&argv, Lane::Stream).await else { panic!("a fourth stream") };
+    let Err(Exit::NotStarted(TransportError::Other(reason))) = connection.start(&argv, Lane::Stream).await else {
+        panic!("a fourth stream")
+    };
     assert_eq!(reason, "three watchers already running there, none ended within 8 s");
     assert!((8..9).contains(&start.elapsed().as_secs()));
     drop(streams);

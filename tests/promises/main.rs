@@ -2,7 +2,7 @@
 //!
 //! `released/` has what the releases really printed and wrote; see `ORIGIN.md` there. Never change those files: a release adds
 //! its own.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests with files and real processes")]
+#![expect(clippy::disallowed_methods, reason = "tests with files and real processes")]
 
 mod completion;
 mod edits;

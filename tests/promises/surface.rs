@@ -167,7 +167,7 @@ fn version_names_the_commit_of_a_checkout() {
     let commit = version.strip_prefix(concat!("hatui ", env!("CARGO_PKG_VERSION"))).unwrap().trim_end();
     let git = |arguments: &[&str]| {
         let output = std::process::Command::new("git").args(arguments).current_dir(env!("CARGO_MANIFEST_DIR")).output();
-        output.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default()
+        output.map_or_default(|output| String::from_utf8_lossy(&output.stdout).into_owned())
     };
     assert!(Regex::new(r"^( \([0-9a-f]{7,}\))?$").unwrap().is_match(commit), "{version}");
     // The prefix is empty in hatui's own repository. git refuses that of another user.

@@ -33,10 +33,7 @@ pub fn no_such<'a>(kind: &str, typed: &str, known: impl IntoIterator<Item = &'a 
 
 /// The end of such a message; empty if the name is known, or no other one is similar.
 pub fn suggestion<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
-    closest(typed, known)
-        .filter(|meant| *meant != typed)
-        .map(|meant| format!("; did you mean {meant}?"))
-        .unwrap_or_default()
+    closest(typed, known).filter(|meant| *meant != typed).map_or_default(|meant| format!("; did you mean {meant}?"))
 }
 
 #[cfg(test)]

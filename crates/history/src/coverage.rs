@@ -100,7 +100,7 @@ fn recorded(records: &Records, timeline: &Timeline, blind_spots: &BlindSpots<'_>
 
 /// The times in which a node was off: the longest pause of its logs before each start.
 pub(super) fn times_off(timeline: &Timeline, node: &NodeName) -> TimeSet {
-    let lines = timeline.logged.get(node).map(Vec::as_slice).unwrap_or_default();
+    let lines = timeline.logged.get(node).map_or_default(Vec::as_slice);
     let mut pauses = Vec::new();
     let mut active = Stamp::from_secs(0);
     for occurrence in timeline.occurrences.iter().filter(|occurrence| occurrence.source.node == *node) {

@@ -48,7 +48,7 @@ impl FirstCause {
         let fenced = clauses.fenced_for_stop.iter();
         text.extend(fenced.map(|(node, resource)| format!("; {node} was fenced, because {resource} failed to stop")));
         for (node, reason) in &clauses.unfenced {
-            let reason = reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
+            let reason = reason.as_ref().map_or_default(|reason| format!(": {reason}"));
             text.extend(["; the fencing of ", node.as_str(), " failed", &reason]);
         }
         let restarts = clauses.restarted_with.iter();
@@ -160,6 +160,6 @@ fn plan_text(action: &LoggedAction) -> String {
         (None, None) => String::new(),
     };
     let decision = if action.is_blocked { "could not" } else { "decided to" };
-    let reason = action.reason.as_ref().map(|reason| format!(", due to {reason}")).unwrap_or_default();
+    let reason = action.reason.as_ref().map_or_default(|reason| format!(", due to {reason}"));
     format!("the scheduler {decision} {verb} {}{place}{reason}", action.resource)
 }

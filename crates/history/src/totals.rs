@@ -70,7 +70,7 @@ impl ServiceLedger {
         let ends = timeline.services.iter().skip(1).map(|(since, _)| *since).chain([NEVER]);
         for ((from, services), to) in timeline.services.iter().zip(ends) {
             for service in services.iter().filter(|service| !service.lacks_clients) {
-                let mut configured = lives.remove(&service.id).map(|life| life.configured).unwrap_or_default();
+                let mut configured = lives.remove(&service.id).map_or_default(|life| life.configured);
                 let from = configured.pop_if(|last| last.to == *from).map_or(*from, |last| last.from);
                 configured.push(TimeSpan { from, to });
                 lives.insert(

@@ -6,8 +6,7 @@
 //! - **A state is sound only if its table says so** (`observe/values`). Any other word reaches the model, its pane and a finding; an
 //!   unknown field does not.
 //! - **A yes is a `Claim`** (`model/values/claim`): a fixed list of conditions, each with its evidence. Only it prints the word, with its limits,
-//!   and gives the exit code. A condition without evidence withholds the word. `Verdict`, and `Outlook` of
-//!   `forecast/whatif`, follow from one.
+//!   and gives the exit code. A condition without evidence withholds the word. A `Verdict` is a claim in one word.
 //! - **Text from a node is cleaned where it enters.** `model::Text` removes control characters; free text becomes one by `Text::foreign`.
 //!   Only a whole CIB is parsed with its secrets, and no accessor returns one.
 //! - **A gap in the data is read from the nodes** (`model/cluster/event_log/gaps.rs`). The backlog after it gives no event and no downtime. Its

@@ -92,7 +92,7 @@ pub fn describe_for_completion(facts: &Facts) -> Draft {
     let completion = CompletionChoices {
         choices: [(Part::Corosync, may_stop)].into(),
         libvirt: None,
-        units: inventory.cib().root().map(owned_units).unwrap_or_default(),
+        units: inventory.cib().root().map_or_default(owned_units),
     };
     let mut draft = Draft { name: described.name, adopted: true, completion: Some(completion), ..Draft::default() };
     for (node, machine) in described.nodes.into_iter().zip(inventory.nodes()) {
@@ -146,6 +146,6 @@ fn volume(inventory: &Inventory<'_>, nodes: &[NodeDraft], file: &ConfiguredResou
 /// Whether the libvirt host that was read runs the machines of all nodes.
 pub fn is_on_host(facts: &Facts) -> bool {
     let Some(host) = facts.host(0) else { return false };
-    let mut uuids = facts.nodes.iter().map(|node| node.read()?.details.uuid.as_ref());
-    uuids.all(|uuid| uuid.is_some_and(|uuid| host.details.guests.contains_key(uuid)))
+    let mut uuids = facts.nodes.iter().map(|node| node.read()?.uuid.as_ref());
+    uuids.all(|uuid| uuid.is_some_and(|uuid| host.guests.contains_key(uuid)))
 }

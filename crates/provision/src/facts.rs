@@ -5,23 +5,25 @@ mod details;
 mod firewalld;
 mod read;
 
-use core::net::IpAddr;
+use core::net::{IpAddr, SocketAddr};
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+use ipnet::IpNet;
 
 use super::spec::Spec;
 use super::{Input, MachineId};
-use crate::spec::{Net, Secret};
+use crate::forecast::impact::Impact;
+use crate::spec::Secret;
 use crate::wire::sha256_hex;
 
 pub(super) use data::{Account, Directory, Ownership};
-use details::HostDetails;
-pub use details::MachineDetails;
 pub(super) use details::{
-    AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, Installer, LoginObstacle, MirrorAnswer, Mount,
-    PathContent, Selinux,
+    AptSource, ClosedFolder, CopyMetadata, DiskLayer, Installer, LoginObstacle, MirrorAnswer, Mount, PathContent,
+    Selinux,
 };
 use details::{HostUser, ResourceFailures};
+use firewalld::Zones;
 pub use read::{facts_argv, host_argv};
 pub use read::{read_host, read_machine};
 
@@ -44,7 +46,7 @@ impl Facts {
     /// The index of the libvirt host that has this address in the network of its machines.
     pub fn host_at(&self, address: core::net::IpAddr) -> Option<usize> {
         let has_it =
-            |index: &usize| self.host(*index).is_some_and(|host| host.network.iter().any(|net| net.address == address));
+            |index: &usize| self.host(*index).is_some_and(|host| host.network.iter().any(|net| net.addr() == address));
         (0..self.hosts.len()).find(has_it)
     }
 
@@ -64,7 +66,7 @@ impl Facts {
 
     /// Whether the processor of a node is emulated, or will be.
     pub(super) fn is_emulated(&self, spec: &Spec, node_index: usize) -> bool {
-        self.machine(MachineId::Node(node_index)).is_some_and(|machine| machine.details.is_emulated)
+        self.machine(MachineId::Node(node_index)).is_some_and(|machine| machine.is_emulated)
             || self.host(spec.nodes[node_index].host).is_some_and(|host| !host.kvm)
     }
 
@@ -203,8 +205,64 @@ pub struct Machine {
     pub busy: Option<String>,
     /// What could not be read, with the reason.
     pub unread: Vec<(String, String)>,
-    /// What only the planner reads.
-    pub details: MachineDetails,
+    /// What is at the paths that the cluster file names.
+    pub paths: BTreeMap<String, PathContent>,
+    /// The directories of the services, by their paths. A missing one is unknown.
+    pub directories: BTreeMap<String, Directory>,
+    /// The local users, and the names of the local groups by their ids. They are read only for a service with directories.
+    pub users: Vec<Account>,
+    pub groups: BTreeMap<u32, String>,
+    /// Where the servers of PostgreSQL that are configured in `/etc` have data.
+    pub postgresql_directories: Vec<String>,
+    /// The directories that its NFS server exports, except hatui's.
+    pub exports: Vec<String>,
+    /// The files that configure a site of nginx, except hatui's and the default of the package.
+    pub nginx_sites: Vec<String>,
+    /// The links that enable that default.
+    pub nginx_default_sites: Vec<String>,
+    /// The files that have the line which their program needs in a cluster.
+    pub needed_settings: Vec<String>,
+    /// The units that only start others, each with those.
+    pub umbrellas: BTreeMap<String, Vec<String>>,
+    /// The units that a generator of systemd enables at each boot.
+    pub generated_units: BTreeSet<String>,
+    /// The metadata on the disks, by the names of the DRBD resources. A missing one is unknown.
+    pub metadata: BTreeMap<String, CopyMetadata>,
+    pub fail_counts: Vec<ResourceFailures>,
+    /// Whether it has more than one vote in Corosync.
+    pub has_added_votes: bool,
+    /// Those of the CIB on its disk; `None`: unknown.
+    pub admin_epoch: Option<u64>,
+    pub schema: Option<crate::model::Version>,
+    /// Whether its processor is emulated.
+    pub is_emulated: bool,
+    /// The programs, agents and kernel headers that were looked for in vain.
+    pub missing: BTreeSet<String>,
+    pub selinux: Selinux,
+    /// The rules of a running firewalld; `None`: not read.
+    pub firewalld: Option<Zones>,
+    /// The entries in the source lists of the distribution, in their order.
+    pub apt_sources: Vec<AptSource>,
+    /// On a libvirt host, this is about the release on the medium. `None`: no mirror was asked.
+    pub mirror: Option<MirrorAnswer>,
+    /// By network card, the name of the file of systemd-networkd that configures it without `KeepConfiguration`.
+    pub networkd_files: BTreeMap<String, String>,
+    /// The kernel module of its watchdog; `None`: built in, or unknown.
+    pub watchdog_driver: Option<String>,
+    /// The UUID in its SMBIOS tables, which under libvirt is that of its machine; `None`: unknown.
+    pub uuid: Option<String>,
+    /// The vendors of its system and of its firmware.
+    pub vendors: String,
+    /// The address of its management board, as the board reports it through the node; `None`: unknown.
+    pub bmc: Option<IpAddr>,
+    /// The files in `/etc/drbd.d` that have a resource, and that drbdadm does not read.
+    pub unused_drbd_files: BTreeSet<String>,
+    /// The mounted block devices.
+    pub mounts: Vec<Mount>,
+    /// By mount point, the units and programs that have files open there. They are read only for a completion.
+    pub holders: BTreeMap<String, Vec<String>>,
+    /// What its cluster forecasts for the plan of these facts; `None`: not asked.
+    pub impact: Option<Impact>,
 }
 
 impl Machine {
@@ -230,7 +288,7 @@ impl Machine {
 
     /// Whether one of its network cards has this address.
     pub fn has(&self, address: IpAddr) -> bool {
-        self.addresses.iter().any(|own| own.net.address == address)
+        self.addresses.iter().any(|own| own.net.addr() == address)
     }
 }
 
@@ -253,7 +311,7 @@ pub struct Address {
     /// Its hardware address.
     pub mac: String,
     /// The address.
-    pub net: Net,
+    pub net: IpNet,
 }
 
 /// A block device.
@@ -408,11 +466,53 @@ pub struct Host {
     /// The folder of the storage pool, as in XML; empty: the pool is missing or off.
     pub pool: String,
     /// The host's addresses in the libvirt network.
-    pub network: Vec<Net>,
+    pub network: Vec<IpNet>,
     /// The fence keys that the host accepts, by node, of all clusters.
     pub keys: BTreeMap<String, String>,
-    /// What only the planner reads.
-    pub details: HostDetails,
+    /// The free space of the pool in bytes; `None`: unknown.
+    pub free: Option<u64>,
+    /// The machines of this cluster whose memory libvirt has saved.
+    pub saved: BTreeSet<String>,
+    /// The names of the machines that run, by their UUIDs. They are read only for a completion.
+    pub guests: BTreeMap<String, String>,
+    /// The files of the disks of machines, each disk from its top file to its last backing file.
+    pub layers: Vec<DiskLayer>,
+    /// Its processor, as `uname -m` prints it; `None`: unknown.
+    pub architecture: Option<String>,
+    /// Where programs accept TCP connections; `None`: unknown.
+    pub listeners: Option<Vec<SocketAddr>>,
+    pub login_obstacles: Vec<LoginObstacle>,
+    /// `None`: root.
+    pub user: Option<HostUser>,
+    /// The files of machines that this user cannot read. Any volume can be their backing file.
+    pub unreadable_layers: Vec<DiskLayer>,
+    /// The temporary volumes of a copy or an installation.
+    pub unfinished: BTreeSet<String>,
+    /// The room that the image or the installer takes, in bytes; `None`: unknown.
+    pub source_size: Option<u64>,
+    /// The size of the disk in that image, in bytes; `None`: unknown.
+    pub source_capacity: Option<u64>,
+    /// The pool at libvirt's usual folder. It is read only if the pool of the machines is missing or off.
+    pub usual_pool: Option<String>,
+    /// Whether the network of the machines stays off after a boot of the host.
+    pub has_manual_network: bool,
+    /// Its path, if this user has to read it and may not.
+    pub unreadable_source: Option<String>,
+    /// The folders that QEMU needs and may not enter.
+    pub closed_folders: Vec<ClosedFolder>,
+    /// What the installer of the cluster file is; `None`: not read.
+    pub installer: Option<Installer>,
+    /// The label of that ISO: `Ubuntu-Server 24.10 amd64`.
+    pub iso_label: Option<String>,
+}
+
+impl Host {
+    /// Adds the address at which each machine was known, by its public host key.
+    pub fn recall_addresses(&mut self, address_of: impl Fn(&str) -> Option<IpAddr>) {
+        for domain in self.domains.values_mut() {
+            domain.known_address = address_of(&domain.host_key);
+        }
+    }
 }
 
 /// A virtual machine.
@@ -426,4 +526,10 @@ pub struct Domain {
     pub host_key: String,
     /// The volumes of its disks, by device: `vdb`.
     pub disks: BTreeMap<String, String>,
+    /// The id of its cluster and its address; `None`: not recorded, as by release 0.1.0.
+    pub id: Option<String>,
+    pub address: Option<IpAddr>,
+    /// The address that this host has known it by, if none is recorded.
+    pub known_address: Option<IpAddr>,
+    pub snapshots: Vec<String>,
 }

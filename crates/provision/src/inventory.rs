@@ -112,7 +112,7 @@ impl<'a> Inventory<'a> {
 
     /// Where a DRBD resource is mounted. A line of `/etc/fstab` does not count, because the device may have another use by now.
     pub(super) fn mounts_of(&self, file: &ConfiguredResource) -> Vec<Mount> {
-        let mut mounts: Vec<Mount> = self.nodes().flat_map(|node| node.report.details.mounts.clone()).collect();
+        let mut mounts: Vec<Mount> = self.nodes().flat_map(|node| node.report.mounts.clone()).collect();
         mounts.retain(|mount| file.has_device(&mount.device));
         mounts
     }
@@ -127,7 +127,7 @@ impl<'a> MachineInventory<'a> {
     fn of(report: &'a Machine) -> Self {
         let (resources, cib) = (report.configured_resources(), Cib::parse(report.cib.as_deref()));
         let gaps = gap::find(report, &cib, &resources);
-        let survival = cib.root().and_then(|root| survival::read(root, report.details.admin_epoch));
+        let survival = cib.root().and_then(|root| survival::read(root, report.admin_epoch));
         Self {
             report,
             record: NodeRecord::of(report),

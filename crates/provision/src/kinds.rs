@@ -205,7 +205,7 @@ impl Service {
 
     /// The packages that hatui installs for it. rsync copies data that exists.
     pub(super) fn all_packages(&self, os: Os) -> Vec<String> {
-        let of_kind = self.ready().map(|kind| kind.packages(os)).unwrap_or_default();
+        let of_kind = self.ready().map_or_default(|kind| kind.packages(os));
         let copies = !self.data.is_empty() || self.ready().is_some_and(|kind| kind.local_directory(os).is_some());
         let mut packages = Vec::new();
         for name in of_kind.into_iter().chain(self.packages.clone()).chain(copies.then(|| "rsync".to_owned())) {
@@ -285,12 +285,12 @@ impl Volume {
 
     /// The site of its ready service; `None`: it has none.
     pub(super) fn site(&self, os: Os) -> Option<Site<'_>> {
-        Some(Site { volume: self, address: self.service.address?.address, directory: self.kind_directory()?, os })
+        Some(Site { volume: self, address: self.service.address?.addr(), directory: self.kind_directory()?, os })
     }
 
     /// How to connect to its ready service.
     pub fn connection(&self) -> Option<String> {
-        Some(self.service.ready()?.connection(self.service.address?.address, &self.kind_directory()?))
+        Some(self.service.ready()?.connection(self.service.address?.addr(), &self.kind_directory()?))
     }
 
     /// The directory of its ready service.

@@ -86,11 +86,9 @@ pub use drbd_ways::DrbdWay;
 pub use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
-    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, MachineDetails, NewKeys, Probe, Unit,
-    facts_argv, host_argv, read_host, read_machine,
+    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, NewKeys, Probe, Unit, facts_argv,
+    host_argv, read_host, read_machine,
 };
-pub use failover_test::failover_test_estimate;
-pub use failover_test::{TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
 pub use medium::Medium;
 pub use medium::is_image;

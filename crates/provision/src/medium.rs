@@ -84,9 +84,9 @@ impl Medium {
     /// The system of the image or ISO. What the host has read of an ISO counts more than its name.
     pub(super) fn on_host(machines: &Machines, host: Option<&Host>) -> Self {
         let by_name = Self::named(machines.medium());
-        let Some(details) = host.map(|host| &host.details) else { return by_name };
-        let candidates = details.iso_label.as_deref().map(Self::named).into_iter().chain([by_name]);
-        let found = candidates.filter(Self::is_known).find(|medium| match details.installer {
+        let Some(host) = host else { return by_name };
+        let candidates = host.iso_label.as_deref().map(Self::named).into_iter().chain([by_name]);
+        let found = candidates.filter(Self::is_known).find(|medium| match host.installer {
             Some(Installer::Debian) => medium.system == "debian",
             Some(Installer::Ubuntu) => medium.system == "ubuntu",
             Some(Installer::Other) | None => true,

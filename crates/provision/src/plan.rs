@@ -65,6 +65,8 @@ pub struct Plan {
     pub checks: Vec<Check>,
     /// What some of the downtimes among the checks consist of.
     pub downtimes: Vec<downtime::PlannedDowntime>,
+    /// The warning among the checks that the downtime is unknown.
+    pub unknown_downtime: Option<Check>,
     /// The steps, in an order in which they can run. Empty: all is as the file says.
     pub steps: Vec<Step>,
     /// Whether the steps make all machines and the file system: nobody can be using the cluster, and its failover may be tested.
@@ -205,6 +207,8 @@ pub struct Step {
     pub place: MachineId,
     /// The description, unique in a plan: `ha-node-1: install corosync and pacemaker`.
     pub description: String,
+    /// The description without the name of its machine.
+    pub work: String,
     /// The job.
     pub job: Job,
     /// The indexes of the earlier steps of the same phase that must end before it starts.
@@ -216,6 +220,14 @@ pub struct Step {
 impl Step {
     /// A step outside a plan.
     pub(super) fn standalone(place: MachineId, description: String, job: Job) -> Self {
-        Self { phase: Phase::Service, place, description, job, after: Vec::new(), lasts: Duration::from_secs(5) }
+        Self {
+            phase: Phase::Service,
+            place,
+            work: description.clone(),
+            description,
+            job,
+            after: Vec::new(),
+            lasts: Duration::from_secs(5),
+        }
     }
 }

@@ -13,7 +13,7 @@ const MOST_MACHINES: usize = 5000;
 
 /// The platform that the firmware or the network card of a machine shows.
 pub fn platform_of_machine(machine: &Machine) -> &'static Platform {
-    let vendors = machine.details.vendors.to_ascii_lowercase();
+    let vendors = machine.vendors.to_ascii_lowercase();
     let has = |sign: &&str| vendors.contains(sign) || machine.addresses.iter().any(|card| card.mac.starts_with(sign));
     PLATFORMS.iter().find(|platform| platform.signs.iter().any(has)).unwrap_or(Platform::ipmi())
 }
@@ -50,8 +50,7 @@ impl ListedMachine {
 
     /// The plug of a node, by its UUID or else by its name. `None`: no single machine has either.
     pub fn plug_of<'l>(list: &'l [Self], name: &str, node: &Machine) -> Option<&'l str> {
-        let has_uuid =
-            |listed: &&Self| node.details.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, &listed.alias));
+        let has_uuid = |listed: &&Self| node.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, &listed.alias));
         let mut found: Vec<&Self> = list.iter().filter(has_uuid).collect();
         if found.is_empty() {
             found.extend(list.iter().filter(|listed| listed.plug == name || listed.alias == name));
@@ -75,16 +74,14 @@ mod tests {
             ("VMware,_Inc._Phoenix_Technologies_LTD", "VMware"),
             ("innotek_GmbH_innotek_GmbH", "VirtualBox"),
         ] {
-            let mut machine = Machine::default();
-            machine.details.vendors = vendors.to_owned();
+            let machine = Machine { vendors: vendors.to_owned(), ..Machine::default() };
             assert_eq!(platform_of_machine(&machine).title, title);
         }
     }
 
     #[test]
     fn uuid_outranks_a_name_and_two_namesakes_match_nothing() {
-        let mut node = Machine::default();
-        node.details.uuid = Some("e0521c6f-3a7d-8e4b-9c41-000000000002".to_owned());
+        let node = Machine { uuid: Some("e0521c6f-3a7d-8e4b-9c41-000000000002".to_owned()), ..Machine::default() };
         let plug = |list: &str| {
             ListedMachine::plug_of(&ListedMachine::all_in(list.as_bytes()), "web", &node).map(str::to_owned)
         };

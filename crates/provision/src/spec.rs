@@ -14,6 +14,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 pub use fence_parameters::is_switched_off;
+use ipnet::IpNet;
 use objection::Objection;
 pub(super) use objection::{Objected, is_system_unit, network_flaw};
 use origin::Origin;
@@ -251,7 +252,7 @@ pub struct Service {
     /// The ready service; `None`: only the units.
     pub kind: Option<ServiceKind>,
     /// The service address.
-    pub address: Option<Net>,
+    pub address: Option<IpNet>,
     /// systemd units, in the order of their start.
     pub units: Vec<String>,
     /// The packages of these units.
@@ -259,7 +260,7 @@ pub struct Service {
     /// The timeout for each start and stop in seconds; `None`: the defaults.
     pub timeout: Option<u32>,
     /// The networks that a database or a share admits.
-    pub clients: Vec<Net>,
+    pub clients: Vec<IpNet>,
     /// Whether the file names them. Otherwise they are the network of the address.
     pub has_named_clients: bool,
     /// The password of a database; `None`: it is generated.
@@ -441,64 +442,16 @@ pub enum Secret {
     Env(String),
 }
 
-/// An address with its prefix length.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Net {
-    /// The address.
-    pub address: IpAddr,
-    /// The prefix length: 24.
-    pub prefix: u8,
+/// Whether no address of this network is routed on the internet.
+pub(crate) fn is_private(network: IpNet) -> bool {
+    const RANGES: [&str; 7] =
+        ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16", "fc00::/7", "fe80::/10"];
+    RANGES.iter().any(|range| range.parse::<IpNet>().is_ok_and(|range| range.contains(&network)))
 }
 
-impl Net {
-    /// Parses `ADDRESS/PREFIX`.
-    pub fn parse(text: &str) -> Option<Self> {
-        let (address, prefix) = text.split_once('/')?;
-        let (address, prefix) = (address.parse::<IpAddr>().ok()?, prefix.parse().ok()?);
-        (prefix <= if address.is_ipv4() { 32 } else { 128 }).then_some(Self { address, prefix })
-    }
-
-    /// Whether none of its addresses is routed on the internet.
-    pub(super) fn is_private(self) -> bool {
-        const RANGES: [&str; 7] = [
-            "10.0.0.0/8",
-            "172.16.0.0/12",
-            "192.168.0.0/16",
-            "100.64.0.0/10",
-            "169.254.0.0/16",
-            "fc00::/7",
-            "fe80::/10",
-        ];
-        let mut ranges = RANGES.into_iter().filter_map(Self::parse);
-        ranges.any(|range| range.prefix <= self.prefix && range.contains(self.address))
-    }
-
-    /// The network itself: `10.0.0.0/24` for `10.0.0.1/24`.
-    pub fn network(self) -> Self {
-        let prefix = u32::from(self.prefix);
-        let address = match self.address {
-            IpAddr::V4(own) => IpAddr::V4((own.to_bits() & !u32::MAX.checked_shr(prefix).unwrap_or(0)).into()),
-            IpAddr::V6(own) => IpAddr::V6((own.to_bits() & !u128::MAX.checked_shr(prefix).unwrap_or(0)).into()),
-        };
-        Self { address, ..self }
-    }
-
-    /// Whether an address is in this network.
-    pub fn contains(self, other: IpAddr) -> bool {
-        let (own, other, bits) = match (self.address, other) {
-            (IpAddr::V4(own), IpAddr::V4(other)) => (u128::from(own.to_bits()), u128::from(other.to_bits()), 32),
-            (IpAddr::V6(own), IpAddr::V6(other)) => (own.to_bits(), other.to_bits(), 128),
-            _ => return false,
-        };
-        let host_bits = bits - u32::from(self.prefix);
-        own.checked_shr(host_bits).unwrap_or(0) == other.checked_shr(host_bits).unwrap_or(0)
-    }
-}
-
-impl fmt::Display for Net {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.address, self.prefix)
-    }
+/// An address with the prefix length of its network. With a prefix that is too long for its family, it is one machine.
+pub(crate) fn with_prefix(address: IpAddr, prefix: u8) -> IpNet {
+    IpNet::new(address, prefix).unwrap_or_else(|_| address.into())
 }
 
 /// An invalid value in the cluster file.

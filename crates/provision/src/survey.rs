@@ -6,9 +6,11 @@
 use core::net::{IpAddr, Ipv4Addr};
 use std::collections::BTreeSet;
 
+use hatui_parsers::xml;
+use ipnet::IpNet;
+
 use super::is_image;
 use crate::model::Text;
-use crate::spec::Net;
 
 /// What a libvirt host, or the first of the existing servers, reports.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -37,7 +39,7 @@ pub struct PoolMedium {
 pub struct HostNetwork {
     pub name: String,
     /// The addresses of the host in this network.
-    pub addresses: Vec<Net>,
+    pub addresses: Vec<IpNet>,
 }
 
 /// Whether a file is an ISO, by its name.
@@ -67,16 +69,21 @@ impl Survey {
 
     /// Adds a network with the output of `virsh net-dumpxml`, and that of `ip -o addr show` for its bridge.
     pub fn add_network(&mut self, name: &str, definition: &str, cards: &str) {
-        let bridge = definition.split_once("<bridge name='").and_then(|(_, rest)| rest.split('\'').next());
+        let definition = xml::tree(definition);
+        let mut bridge = None;
+        for element in definition.iter().flat_map(|tree| tree.descendants()) {
+            match element.tag_name().name() {
+                "bridge" => bridge = element.attribute("name"),
+                "host" => self.add_used(element.attribute("ip").unwrap_or_default()),
+                _ => {}
+            }
+        }
         let addresses = cards
             .lines()
             .filter(|line| line.split_whitespace().nth(1) == bridge && !line.contains("scope link"))
-            .filter_map(|line| Net::parse(line.split_whitespace().nth(3)?))
+            .filter_map(|line| line.split_whitespace().nth(3)?.parse().ok())
             .collect();
         self.networks.push(HostNetwork { name: name.to_owned(), addresses });
-        for reservation in definition.lines().filter(|line| line.trim_start().starts_with("<host ")) {
-            self.add_used(reservation);
-        }
     }
 
     /// Adds the output of `ip neigh show`. An entry without a hardware address is a question that no machine answered.
@@ -88,18 +95,15 @@ impl Survey {
 
     /// Marks each address in a text as used, such as those of `virsh net-dhcp-leases`.
     pub fn add_used(&mut self, text: &str) {
-        self.used_addresses.extend(text.split([' ', '\n', '/', '\'']).filter_map(|token| token.parse::<IpAddr>().ok()));
+        self.used_addresses.extend(text.split([' ', '\n', '/']).filter_map(|token| token.parse::<IpAddr>().ok()));
     }
 
     /// The unused addresses of an IPv4 network, from `start` upwards and then from its beginning.
-    pub fn free_addresses(&self, network: Net, start: IpAddr) -> impl Iterator<Item = IpAddr> {
-        let hosts = match network.network().address {
+    pub fn free_addresses(&self, network: IpNet, start: IpAddr) -> impl Iterator<Item = IpAddr> {
+        let hosts = match network {
             // The first address is usually that of a router, and the last one is for broadcasts.
-            IpAddr::V4(base) => {
-                base.to_bits().saturating_add(2)
-                    ..base.to_bits() | u32::MAX.checked_shr(network.prefix.into()).unwrap_or(0)
-            }
-            IpAddr::V6(_) => 0..0,
+            IpNet::V4(network) => network.network().to_bits().saturating_add(2)..network.broadcast().to_bits(),
+            IpNet::V6(_) => 0..0,
         };
         let start = match start {
             IpAddr::V4(start) if hosts.contains(&start.to_bits()) => start.to_bits(),
@@ -108,6 +112,6 @@ impl Survey {
         (start..hosts.end)
             .chain(hosts.start..start)
             .map(|bits| IpAddr::from(Ipv4Addr::from_bits(bits)))
-            .filter(move |address| *address != network.address && !self.used_addresses.contains(address))
+            .filter(move |address| *address != network.addr() && !self.used_addresses.contains(address))
     }
 }

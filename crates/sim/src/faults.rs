@@ -4,6 +4,9 @@ use super::drbd::replication::SimCopy;
 use super::pacemaker::status::{Ix, SimRole};
 use super::world::{SimEvent, SimNode, World};
 
+/// The volume that is mounted by hand.
+pub(super) const MOUNTED_VOLUME: usize = 0;
+
 /// A part that can fail and be repaired. Nodes, links and DRBD resources are identified by their index in the scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FaultTarget {
@@ -27,6 +30,12 @@ pub enum FaultTarget {
     Data(usize),
     /// The resync runs at an eighth of its rate.
     Resync(usize),
+    /// The power of all nodes.
+    AllPower,
+    /// A node is off, and not even its fence device can power it on.
+    Death(usize),
+    /// The first DRBD resource is mounted by hand on a node.
+    Mount(usize),
 }
 
 /// A fault or a repair.
@@ -53,11 +62,28 @@ impl World {
     pub(super) fn inject(&mut self, fault: &Fault) {
         let repairs = fault.repairs;
         match fault.what {
-            FaultTarget::Power(node) if repairs => {
+            FaultTarget::Power(node) | FaultTarget::Death(node) if repairs => {
                 self.revive(node);
                 self.power_on(node);
             }
             FaultTarget::Power(node) => self.power_off(node),
+            FaultTarget::AllPower => {
+                for node in 0..self.machines.len() {
+                    self.inject(&Fault { what: FaultTarget::Power(node), repairs });
+                }
+            }
+            FaultTarget::Death(node) => {
+                self.dead.insert(node);
+                self.power_off(node);
+            }
+            FaultTarget::Mount(node) if repairs => self.unmount_by_hand(MOUNTED_VOLUME, node),
+            FaultTarget::Mount(node) => {
+                // Without its peers, DRBD would refuse the promotion.
+                for peer in 0..self.machines.len() {
+                    self.attach_by_hand(MOUNTED_VOLUME, peer);
+                }
+                self.mount_by_hand(MOUNTED_VOLUME, node);
+            }
             FaultTarget::Hang(node) => self.set_frozen(node, !repairs),
             FaultTarget::Stack(node) if repairs => self.start_stack(node),
             FaultTarget::Stack(node) => self.stop_stack(node),

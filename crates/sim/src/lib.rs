@@ -42,7 +42,6 @@ pub use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
 pub use drbd::data::CopyTruth;
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 pub use fence_agent::FenceCall;
-pub use outage_faults::OutageMenuEntry;
 pub use platform::{FencePlatform, PluggedMachine, PowerAction};
 pub use policy::simulate;
 pub use scenario::Scenario;

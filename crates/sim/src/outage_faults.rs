@@ -1,106 +1,78 @@
-//! The faults with which the demo rehearses an outage. They are no [`super::FaultTarget`], since that type is released.
+//! The entries of the menu with which the demo rehearses an outage.
 
 use super::Sim;
-use super::pacemaker::status::Ix;
+use super::faults::{Fault, FaultMenuEntry, FaultTarget, MOUNTED_VOLUME};
 use super::world::World;
 
-/// The volume that is mounted by hand.
-const VOLUME: usize = 0;
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum OutageFault {
-    PowerCut,
-    /// Not even its fence device can power it on.
-    Death(Ix),
-    PowerOn(Ix),
-    Mount(Ix),
-    Unmount(Ix),
-}
-
-/// An entry in the menu of faults.
-#[derive(Debug, Clone)]
-pub struct OutageMenuEntry {
-    pub key: char,
-    pub label: String,
-    fault: OutageFault,
-}
-
-impl OutageMenuEntry {
-    pub const fn repairs(&self) -> bool {
-        matches!(self.fault, OutageFault::PowerOn(_) | OutageFault::Unmount(_))
-    }
-}
-
 impl Sim {
-    /// The entries that follow those of [`Self::faults`].
-    pub fn outage_faults(&self) -> Vec<OutageMenuEntry> {
-        let world = &self.world;
-        let mut menu = Vec::new();
-        if !world.scenario.rehearses_outage {
-            if let Some(node) = world.busiest_node() {
-                let label = format!("power off {}, and keep it off", world.name(node));
-                menu.push(OutageMenuEntry { key: 'K', label, fault: OutageFault::Death(node) });
-            }
-            return menu;
+    /// The whole menu: [`Self::faults`], and the entries of an outage.
+    pub fn fault_menu(&self) -> Vec<FaultMenuEntry> {
+        let mut menu = self.faults();
+        for entry in self.world.outage_entries() {
+            // `K` stands behind `k`.
+            let twin = menu.iter().position(|other| other.key == entry.key.to_ascii_lowercase());
+            menu.insert(twin.map_or(menu.len(), |twin| twin + 1), entry);
         }
-        if world.machines.iter().any(|machine| machine.powered) {
-            let label = "cut the power of all nodes".to_owned();
-            menu.push(OutageMenuEntry { key: 'K', label, fault: OutageFault::PowerCut });
-        }
-        for (node, key) in (0..world.machines.len()).zip('a'..='e') {
-            let name = world.name(node);
-            let is_dead = world.dead.contains(&node);
-            if !is_dead {
-                let label = format!("break {name}: it stays off");
-                menu.push(OutageMenuEntry { key: key.to_ascii_uppercase(), label, fault: OutageFault::Death(node) });
-            }
-            if !world.machines[node].powered {
-                let label = if is_dead { format!("repair and power on {name}") } else { format!("power on {name}") };
-                menu.push(OutageMenuEntry { key, label, fault: OutageFault::PowerOn(node) });
-            }
-        }
-        menu.extend(world.mount_entry());
         menu
     }
+}
 
-    /// Returns whether [`Self::outage_faults`] has this key.
-    pub fn inject_outage(&mut self, key: char) -> bool {
-        let Some(entry) = self.outage_faults().into_iter().find(|entry| entry.key == key) else { return false };
-        let world = &mut self.world;
-        let nodes = 0..world.machines.len();
-        match entry.fault {
-            OutageFault::PowerCut => nodes.for_each(|node| world.power_off(node)),
-            OutageFault::Death(node) => {
-                world.dead.insert(node);
-                world.power_off(node);
-            }
-            OutageFault::PowerOn(node) => {
-                world.revive(node);
-                world.power_on(node);
-            }
-            OutageFault::Mount(node) => {
-                // Without its peers, DRBD would refuse the promotion.
-                nodes.for_each(|peer| world.attach_by_hand(VOLUME, peer));
-                world.mount_by_hand(VOLUME, node);
-            }
-            OutageFault::Unmount(node) => world.unmount_by_hand(VOLUME, node),
-        }
-        true
-    }
+fn fault(key: char, description: String, what: FaultTarget) -> FaultMenuEntry {
+    FaultMenuEntry { key, description, fault: Fault { what, repairs: false } }
+}
+
+fn repair(key: char, description: String, what: FaultTarget) -> FaultMenuEntry {
+    FaultMenuEntry { key, description, fault: Fault { what, repairs: true } }
 }
 
 impl World {
-    fn mount_entry(&self) -> Option<OutageMenuEntry> {
-        let disk = self.disks.get(VOLUME)?;
+    fn outage_entries(&self) -> Vec<FaultMenuEntry> {
+        let mut menu = Vec::new();
+        if !self.scenario.rehearses_outage {
+            if let Some(node) = self.busiest_node() {
+                menu.push(fault(
+                    'K',
+                    format!("power off {}, and keep it off", self.name(node)),
+                    FaultTarget::Death(node),
+                ));
+            }
+            return menu;
+        }
+        if self.machines.iter().any(|machine| machine.powered) {
+            menu.push(fault('K', "cut the power of all nodes".to_owned(), FaultTarget::AllPower));
+        }
+        for (node, key) in (0..self.machines.len()).zip('a'..='e') {
+            let name = self.name(node);
+            let is_dead = self.dead.contains(&node);
+            if !is_dead {
+                menu.push(fault(
+                    key.to_ascii_uppercase(),
+                    format!("break {name}: it stays off"),
+                    FaultTarget::Death(node),
+                ));
+            }
+            if !self.machines[node].powered {
+                let label = if is_dead { format!("repair and power on {name}") } else { format!("power on {name}") };
+                menu.push(repair(key, label, FaultTarget::Power(node)));
+            }
+        }
+        menu.extend(self.mount_entry());
+        menu
+    }
+
+    fn mount_entry(&self) -> Option<FaultMenuEntry> {
+        let disk = self.disks.get(MOUNTED_VOLUME)?;
         let volume = &disk.spec.name;
         if let Some(copy) = disk.copies.iter().find(|copy| copy.is_mounted_by_hand) {
-            let label = format!("unmount {volume} on {}", self.name(copy.node));
-            return Some(OutageMenuEntry { key: 'u', label, fault: OutageFault::Unmount(copy.node) });
+            return Some(repair(
+                'u',
+                format!("unmount {volume} on {}", self.name(copy.node)),
+                FaultTarget::Mount(copy.node),
+            ));
         }
         let is_possible =
-            disk.copies.iter().all(|copy| !copy.primary && self.accessible_end(VOLUME, copy.node).is_some());
+            disk.copies.iter().all(|copy| !copy.primary && self.accessible_end(MOUNTED_VOLUME, copy.node).is_some());
         let node = disk.copies.first().filter(|_| is_possible)?.node;
-        let label = format!("mount {volume} by hand on {}", self.name(node));
-        Some(OutageMenuEntry { key: 'm', label, fault: OutageFault::Mount(node) })
+        Some(fault('m', format!("mount {volume} by hand on {}", self.name(node)), FaultTarget::Mount(node)))
     }
 }

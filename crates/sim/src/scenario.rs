@@ -149,7 +149,7 @@ pub(super) struct DrbdSpec {
 #[serde(deny_unknown_fields)]
 pub(super) struct PostgresqlSpec {
     pub(super) resource: String,
-    /// How far each node is behind while it is a standby.
+    /// How far each node is behind while it is a replica.
     pub(super) lag_kib: BTreeMap<String, u64>,
 }
 

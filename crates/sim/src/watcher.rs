@@ -116,7 +116,7 @@ impl World {
     pub(super) fn start(&mut self, id: RunId, key: &NodeKey, argv: &Argv) {
         let Some(node) = self.find(key.as_str()) else {
             let why = format!("Could not resolve hostname {key}: Name or service not known");
-            self.outputs.push((self.now, id, Output::Exit(Exit::NotStarted(why))));
+            self.outputs.push((self.now, id, Output::Exit(Exit::NotStarted(why.into()))));
             return;
         };
         let machine = &self.machines[node];
@@ -130,7 +130,7 @@ impl World {
         self.runs.insert(id, SimRun { node, boot: machine.boot, watch });
         if let Some((wait, why)) = refused {
             let why = format!("connect to host {key} port 22: {why}");
-            self.soon(wait, SimEvent::Output(id, Output::Exit(Exit::NotStarted(why))));
+            self.soon(wait, SimEvent::Output(id, Output::Exit(Exit::NotStarted(why.into()))));
             return;
         }
         if watches {
@@ -284,7 +284,7 @@ impl World {
         let now = self.now;
         let Some(watch) = self.active_watch(id, SimEvent::Beat(id)) else { return };
         let waits = |query: HungQuery| format!("waits={} ms={}", query.kind, now.since(query.began).as_millis());
-        let beat = watch.frame("beat", &watch.hung_query.map(waits).unwrap_or_default(), None);
+        let beat = watch.frame("beat", &watch.hung_query.map_or_default(waits), None);
         self.emit(id, Output::Stdout(beat));
         self.after(Duration::from_secs(1), SimEvent::Beat(id));
         self.poll(id);

@@ -17,6 +17,7 @@ use crate::runtime::select::{ConnectionSettings, SelectedNode, prepare_nodes};
 use crate::runtime::start_folder::resolve;
 use crate::runtime::stream::print_notice;
 use crate::transport::{Borrowing, NewHostKeys, SshTarget};
+use crate::wire::TransportError;
 
 /// The cluster as `clusters.toml` would have it.
 struct NewEntry {
@@ -80,18 +81,18 @@ fn address_of(node: &MonitoredNode) -> String {
 /// Prints the result for a node. Returns whether hatui can use it.
 fn report(node: &MonitoredNode, login: &FirstLogin) -> bool {
     let sudo = node.transport.sudo();
-    let message = match (login, sudo.as_ref().and_then(|sudo| sudo.refusal())) {
+    let failure = match (login, sudo.as_ref().and_then(|sudo| sudo.refusal())) {
         (FirstLogin::Reached, None) => {
             let way = if node.transport.ssh().is_some() { "connected" } else { "this host, no ssh needed" };
             let rights = if sudo.is_some_and(|sudo| sudo.is_enabled()) { ", with sudo" } else { "" };
             show(&format!("{}: {way}{rights}", node.key));
             return true;
         }
-        (FirstLogin::Reached, Some(refusal)) => refusal.cause(),
-        (FirstLogin::Failed(error), _) => &error.0,
-        (FirstLogin::Slow, _) => "timed out",
+        (FirstLogin::Reached, Some(refusal)) => TransportError::Sudo(refusal),
+        (FirstLogin::Failed(error), _) => error.clone(),
+        (FirstLogin::Slow, _) => "timed out".into(),
     };
-    let error = login_error(&node.transport, node.key.as_str(), message);
+    let error = login_error(&node.transport, node.key.as_str(), &failure);
     show(&format!("{}: {}", node.key, error.word()));
     if error.cause != error.word() {
         show(&format!("  {}", error.cause));

@@ -26,7 +26,7 @@ use crate::syntax::without_tool;
 /// The command line, with the parts of its help that other layers provide.
 pub fn command() -> Command {
     let with_keys = |answers: clap::Arg| {
-        let help = answers.get_long_help().map(ToString::to_string).unwrap_or_default();
+        let help = answers.get_long_help().map_or_default(ToString::to_string);
         answers.long_help(format!("{help}\n\n{}", Answers::describe_keys()))
     };
     // `mut_subcommand` and `mut_arg` would change the order.

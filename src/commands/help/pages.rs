@@ -35,7 +35,7 @@ pub(super) fn first_screen(root: &Command) -> String {
     let demo =
         UsageRow { label: "    --demo [SCENARIO]".to_owned(), description: "Use a simulated cluster".to_owned() };
     paragraphs([
-        format!("{}\n{} {USAGE}", root.get_about().map(ToString::to_string).unwrap_or_default(), heading("Usage")),
+        format!("{}\n{} {USAGE}", root.get_about().map_or_default(ToString::to_string), heading("Usage")),
         commands(root, |task| task.common.to_vec()),
         format!("{} {rare}", heading("More")),
         aligned(&[HelpList { title: "Options", rows: cluster_options(root).map(option_row).chain([demo]).collect() }]),
@@ -175,7 +175,7 @@ fn option_row(option: &Arg) -> UsageRow {
     let values = option.get_value_names().filter(|_| option.get_action().takes_values()).unwrap_or_default();
     UsageRow {
         label: joined(short.into_iter().chain(long).chain(values.iter().map(ToString::to_string)), " "),
-        description: option.get_help().map(ToString::to_string).unwrap_or_default(),
+        description: option.get_help().map_or_default(ToString::to_string),
     }
 }
 

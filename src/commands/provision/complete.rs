@@ -159,7 +159,8 @@ async fn describe(
     if let Some((what, fix)) = adoption_obstacle(&facts) {
         let refusal = Check { level: Level::Refused, section: Section::Machines, node: None, what, fix };
         let spec = Spec { name: cluster.draft.name, ..Spec::default() };
-        print_plan(context, &spec, &Facts::default(), &Plan { checks: vec![refusal], ..Plan::default() }, false)?;
+        let _ =
+            print_plan(context, &spec, &Facts::default(), &Plan { checks: vec![refusal], ..Plan::default() }, false)?;
         return Ok(None);
     }
     let described = cluster.spec()?;

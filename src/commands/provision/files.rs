@@ -88,7 +88,9 @@ fn file_of<'a>(spec: &Spec, step: &'a Step) -> Option<(PathBuf, &'a str)> {
             Some((Path::new(step.place.name(spec)).join(path.trim_start_matches('/')), text.as_str()))
         }
         Job::Run(argv, Input::Text(text)) if argv.arguments().iter().any(|word| word == "define") => {
-            let node = spec.nodes.iter().find(|node| text.contains(&format!("<name>{}</name>", node.name)))?;
+            let domain = hatui_parsers::xml::tree(text)?;
+            let name = domain.root_element().children().find(|child| child.has_tag_name("name"))?.text()?;
+            let node = spec.nodes.iter().find(|node| node.name == name)?;
             Some((Path::new(step.place.name(spec)).join(format!("{}.xml", node.name)), text.as_str()))
         }
         _ => None,

@@ -2,7 +2,8 @@
 
 use super::super::what_if::query;
 use super::ProvisionContext;
-use crate::forecast::whatif::{self, Outlook, Question};
+use crate::forecast::whatif::{self, Question};
+use crate::model::claim::Verdict;
 use crate::provision::{Check, Level, Section};
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::state::StateDir;
@@ -19,18 +20,13 @@ pub(super) async fn simulate(provisioning: &ProvisionContext, progress: Progress
     if nodes.is_empty() {
         add(Level::Warning, "failovers not simulated: no cluster status".to_owned(), "hatui status".to_owned());
     }
-    let rows = session
-        .inner
-        .session
-        .queries()
-        .of(QueryKind::Matrix)
-        .map(|matrix_query| matrix_query.matrix.rows())
-        .unwrap_or_default();
+    let rows =
+        session.inner.session.queries().of(QueryKind::Matrix).map_or_default(|matrix_query| matrix_query.matrix.rows());
     for (row, node) in rows.iter().zip(&nodes) {
-        let outlook = row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook);
+        let outlook = row.answer.as_ref().map_or(Verdict::Unknown, |answer| answer.outlook);
         let reason = row.answer.iter().flat_map(|answer| &answer.reasons).find(|reason| reason.level == outlook);
-        if outlook >= Outlook::Unknown {
-            let level = if outlook == Outlook::Down { Level::Critical } else { Level::Warning };
+        if outlook >= Verdict::Unknown {
+            let level = if outlook == Verdict::Critical { Level::Critical } else { Level::Warning };
             let what = format!("if {node} is lost: {}", reason.map_or("unknown", |reason| &reason.description));
             add(level, what, format!("find the cause: hatui what-if node-down {node}"));
         }

@@ -12,7 +12,7 @@ use crate::error::UserError;
 use crate::history::collect::{Collector, KnownBlocks, argv};
 use crate::history::{History, Period, Records};
 use crate::model::Text;
-use crate::observe::{connection_error, sudo_refused};
+use crate::observe::{sudo_refused, transport_error};
 use crate::runtime::Clock;
 use crate::runtime::node_task::{MonitoredNode, nonce};
 use crate::transport::{Connection, Lane, Transport};
@@ -89,7 +89,7 @@ async fn connect_and_read(
         .transport
         .connect_with_rights(wait)
         .await
-        .map_err(|error| connection_error(node.key.as_str(), &error.0).word())?;
+        .map_err(|error| transport_error(node.key.as_str(), &error).word())?;
     let result = read(&connection, node, period, known, clock, reading).await;
     connection.close().await;
     result

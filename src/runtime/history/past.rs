@@ -114,7 +114,7 @@ fn no_memory_file(why: &std::io::Error) -> UserError {
 
 async fn read_status(transport: &Transport, file: &str, fix: &str, limit: Duration) -> Result<String, UserError> {
     let unreadable = |cause: String| UserError::outside(format!("crm_mon of this host cannot read {file}"), cause, fix);
-    let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.0))?;
+    let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.to_string()))?;
     let command = tool_path("crm_mon").args(RecordedCib::STATUS_OPTIONS);
     let mut finished = connection.run_attended(&command, Lane::Command, limit).await;
     // For a CIB that does not fit its schema, some versions print no status and still succeed.

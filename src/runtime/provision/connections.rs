@@ -310,7 +310,7 @@ impl Connections {
         let others: Vec<MachineId> = self.targets.range(MachineId::Node(0)..).map(|(place, _)| *place).collect();
         let hosts = self.read_hosts().await;
         let mut facts = Facts { hosts, fresh: self.current_keys().await, ..Facts::default() };
-        facts.secrets = self.spec.as_deref().filter(|_| !self.is_simulated()).map(secret_sums).unwrap_or_default();
+        facts.secrets = self.spec.as_deref().filter(|_| !self.is_simulated()).map_or_default(secret_sums);
         let known = KnownHosts::read(&self.known_hosts);
         for host in &mut facts.hosts {
             if let Probe::Read(host) = host {
@@ -424,7 +424,7 @@ impl Connections {
             match transport.connect_with_rights(CONNECT_TIMEOUT).await {
                 Ok(connection) => break connection,
                 Err(_) if until_answered(transport).await => {}
-                Err(error) => return Err(login_error(transport, "localhost", &error.0)),
+                Err(error) => return Err(login_error(transport, "localhost", &error)),
             }
         };
         let connection = Arc::new(connection);

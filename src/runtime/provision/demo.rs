@@ -164,7 +164,7 @@ fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
         mount: &volume.mount,
         filesystem: volume.filesystem.word(),
         has_drbd_84: spec.module.as_ref().is_none_or(|module| module.version.starts_with("8.")),
-        address: volume.service.address.map(|net| net.address.to_string()),
+        address: volume.service.address.map(|net| net.addr().to_string()),
         resources: resources.collect(),
         units: volume.service.all_units().collect(),
     })

@@ -18,7 +18,7 @@ const AUTHKEY_BYTES: usize = 256;
 
 /// Makes the keys for a new cluster. Private keys are in a folder in `directory` for a moment.
 pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]) -> Result<NewKeys, String> {
-    let local = Transport::Local.connect(COMMAND_TIMEOUT).await.map_err(|error| error.0)?;
+    let local = Transport::Local.connect(COMMAND_TIMEOUT).await.map_err(|error| error.to_string())?;
     let folder = OwnFolder::create(directory).map_err(|error| error.to_string())?;
     let pairs = async {
         let mut hosts = BTreeMap::new();

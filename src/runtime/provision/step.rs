@@ -30,7 +30,7 @@ pub(super) async fn run(
 ) -> (Exit, Vec<u8>) {
     let mut output = Vec::new();
     if connections.is_read_only() {
-        return (Exit::NotStarted("the cluster is read-only".to_owned()), output);
+        return (Exit::NotStarted("the cluster is read-only".into()), output);
     }
     let work = async {
         match step_argv(&step.description, &step.job) {
@@ -54,11 +54,11 @@ async fn change(
 ) -> Exit {
     let input = match input(connections, &step.job).await {
         Ok(input) => input,
-        Err(why) => return Exit::NotStarted(why),
+        Err(why) => return Exit::NotStarted(why.into()),
     };
     let connection = match connections.connection(step.place).await {
         Ok(connection) => connection,
-        Err(error) => return Exit::NotStarted(describe_error(&error)),
+        Err(error) => return Exit::NotStarted(describe_error(&error).into()),
     };
     let length = format!("HATUI_INPUT={}", input.len());
     let argv = Argv::new("env").arg(length).args(argv.as_slice().iter().cloned()).with_input(argv.input());

@@ -30,14 +30,13 @@ impl StateDir {
     fn append_edit(&self, json: &str, result: PatchResult) -> io::Result<()> {
         let mut record: EditRecord = serde_json::from_str(json)?;
         record.result = result;
-        record.hide_as_in(self.directory.as_deref().map(|directory| EDITS.read(directory)).unwrap_or_default());
+        record.hide_as_in(self.directory.as_deref().map_or_default(|directory| EDITS.read(directory)));
         self.append(EDITS, &record)
     }
 
     /// The ids of the pairs that an edit of any cluster has filled from `env:` or `prompt:`.
     pub(crate) fn hidden_pairs(&self) -> BTreeSet<String> {
-        let edits: Vec<EditRecord> =
-            self.directory.as_deref().map(|directory| EDITS.read(directory)).unwrap_or_default();
+        let edits: Vec<EditRecord> = self.directory.as_deref().map_or_default(|directory| EDITS.read(directory));
         edits.into_iter().flat_map(|record| record.hidden_pairs).collect()
     }
 

@@ -13,7 +13,8 @@ use tokio::time::Instant;
 use super::call::{CallState, SudoCall};
 use super::{NodeSudo, SudoScope};
 use crate::transport::lifeline::IfAbandoned;
-use crate::transport::{ConnectError, Connection, Finished, Lane};
+use crate::transport::{Connection, Finished, Lane};
+use crate::wire::TransportError;
 use crate::wire::{Argv, Exit, SudoRefusal};
 
 const LIST: &str = r#"[ "$(id -u)" = 0 ] || LC_ALL=C exec sudo -n -l"#;
@@ -146,12 +147,12 @@ impl NodeSudo {
         &self,
         connection: &Connection,
         has_run: Option<&str>,
-    ) -> Result<Arc<SudoRules>, ConnectError> {
+    ) -> Result<Arc<SudoRules>, TransportError> {
         let list = Argv::new("sh").args(["-c", LIST]);
         let finished = Box::pin(connection.collect(&list, Lane::Check, LIST_LIMIT, IfAbandoned::Close)).await;
         let errors = String::from_utf8_lossy(&finished.stderr);
         let rules = match (&finished.exit, SudoRefusal::of(&errors)) {
-            (Exit::Lost | Exit::NotStarted(_), _) => return Err(ConnectError(finished.exit.to_string())),
+            (Exit::Lost | Exit::NotStarted(_), _) => return Err(TransportError::Other(finished.exit.to_string())),
             (Exit::Code(0), _) => SudoRules::parse(&String::from_utf8_lossy(&finished.stdout)),
             (_, Some(SudoRefusal::Password)) => SudoRules::Nothing,
             // sudo-rs under pam_faillock.
@@ -175,7 +176,7 @@ impl Connection {
     }
 
     /// Prepares for programs that call `sudo -n`. sudo is asked once for a login.
-    pub(crate) async fn learn_sudo_rules(&self) -> Result<(), ConnectError> {
+    pub(crate) async fn learn_sudo_rules(&self) -> Result<(), TransportError> {
         if let Some(sudo) = self.rules_of.as_ref().filter(|_| self.sudo.is_none() && self.sudo_rules().is_none()) {
             let rules = sudo.list_rules(self, None).await?;
             // With `listpw=always`, only the list needs the password.

@@ -9,7 +9,8 @@ use tokio::sync::OwnedMutexGuard;
 use super::call::{CallFailure, CallState, SudoCall};
 use super::{NodeSudo, SudoNeed, SudoScope};
 use crate::transport::streams::Streams;
-use crate::transport::{ConnectError, Connection, Lane, Transport, spawn_task};
+use crate::transport::{Connection, Lane, Transport, spawn_task};
+use crate::wire::TransportError;
 use crate::wire::{Argv, Exit, SudoRefusal};
 
 /// How long sudo and its tool may take, before the password and after it.
@@ -44,7 +45,7 @@ impl SudoTrial {
     }
 
     /// Goes as far as it can without the user. That goes on if the caller stops waiting, because no refusal may be missed.
-    async fn advance(mut self) -> Result<Self, ConnectError> {
+    async fn advance(mut self) -> Result<Self, TransportError> {
         let task = spawn_task(async move {
             if self.sudo.need() == SudoNeed::Unknown {
                 let scope = self.sudo.facts().scope.unwrap_or(SudoScope::Tools);
@@ -56,14 +57,14 @@ impl SudoTrial {
             self.answer().await?;
             Ok(self)
         });
-        task.await.map_err(|error| ConnectError(error.to_string()))?
+        task.await.map_err(|error| TransportError::Other(error.to_string()))?
     }
 
-    async fn call(&mut self, scope: SudoScope) -> Result<(), ConnectError> {
+    async fn call(&mut self, scope: SudoScope) -> Result<(), TransportError> {
         let mut call = SudoCall::new();
         let command = call.trial_command(scope, self.connection.is_local());
         let started = self.connection.starter().start(&command, Lane::Command).await;
-        let mut streams = started.map_err(|exit| ConnectError(exit.to_string()))?;
+        let mut streams = started.map_err(|exit| TransportError::Other(exit.to_string()))?;
         let need = if let CallState::Ended(exit) = call.next_state(&mut streams, LIMIT).await {
             drop(streams);
             self.need_without_prompt(&call, &exit).await?
@@ -75,14 +76,14 @@ impl SudoTrial {
         Ok(())
     }
 
-    async fn need_without_prompt(&self, call: &SudoCall, exit: &Exit) -> Result<SudoNeed, ConnectError> {
+    async fn need_without_prompt(&self, call: &SudoCall, exit: &Exit) -> Result<SudoNeed, TransportError> {
         let needed: Vec<&str> = call.stdout().lines().filter_map(|line| line.strip_prefix("needs ")).collect();
         match (call.stdout().trim(), call.failure(exit)) {
             ("root", _) => return Ok(SudoNeed::NoSudo),
             ("no-sudo", _) => return Ok(SudoNeed::Unusable(SudoRefusal::NotInstalled)),
             (_, CallFailure::Refused(refusal)) => return Ok(SudoNeed::Unusable(refusal)),
             (_, CallFailure::Interrupted(why)) if needed.is_empty() || *exit == Exit::Lost => {
-                return Err(ConnectError(why));
+                return Err(TransportError::Other(why));
             }
             _ if self.sudo.takes_password() => return Ok(SudoNeed::Password),
             _ => {}
@@ -94,7 +95,7 @@ impl SudoTrial {
     }
 
     /// Answers the prompt, if the node has a password to try.
-    async fn answer(&mut self) -> Result<(), ConnectError> {
+    async fn answer(&mut self) -> Result<(), TransportError> {
         let Some(password) = self.sudo.facts().usable_password().cloned() else { return Ok(()) };
         if self.prompt.is_none() {
             return Ok(());
@@ -107,7 +108,7 @@ impl SudoTrial {
             CallState::Ended(exit) => match prompt.call.failure(&exit) {
                 // The tool can fail or hang. The root shell shows whether the password works.
                 CallFailure::Unclear(_) if !prompt.call.has_own_error() => return Ok(()),
-                CallFailure::Interrupted(why) => return Err(ConnectError(why)),
+                CallFailure::Interrupted(why) => return Err(TransportError::Other(why)),
                 failure => failure,
             },
             CallState::Prompt => {
@@ -121,7 +122,7 @@ impl SudoTrial {
     }
 
     /// The connection with its rights. A new password must start a root shell first.
-    async fn finish(self, transport: &Transport) -> Result<Connection, ConnectError> {
+    async fn finish(self, transport: &Transport) -> Result<Connection, TransportError> {
         let Self { prompt, mut connection, sudo, turn } = self;
         drop((prompt, turn));
         connection.sudo = sudo.takes_password().then(|| Arc::clone(&sudo));
@@ -133,15 +134,15 @@ impl SudoTrial {
         };
         if let Some(refusal) = sudo.refusal() {
             transport.hand_back(connection);
-            return Err(ConnectError(refusal.cause().to_owned()));
+            return Err(TransportError::Sudo(refusal));
         }
-        if exit == Exit::Code(0) { Ok(connection) } else { Err(ConnectError(exit.to_string())) }
+        if exit == Exit::Code(0) { Ok(connection) } else { Err(TransportError::Other(exit.to_string())) }
     }
 }
 
 impl Transport {
     /// Connects with the rights that the user has asked for: as root, where sudo takes a password.
-    pub(crate) async fn connect_with_rights(&self, limit: Duration) -> Result<Connection, ConnectError> {
+    pub(crate) async fn connect_with_rights(&self, limit: Duration) -> Result<Connection, TransportError> {
         let mut connection = self.connect(limit).await?;
         connection.rules_of = self.sudo();
         let Some(sudo) = self.sudo().filter(|sudo| sudo.is_enabled()) else { return Ok(connection) };

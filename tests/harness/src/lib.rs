@@ -2,9 +2,7 @@
 #![expect(
     missing_docs,
     clippy::missing_panics_doc,
-    clippy::unwrap_used,
     clippy::disallowed_methods,
-    clippy::print_stderr,
     reason = "code for tests with real processes"
 )]
 

@@ -222,7 +222,6 @@ impl Terminal {
 
 impl Drop for Terminal {
     /// A test that fails shows the screen, wherever it failed.
-    #[expect(clippy::print_stderr, reason = "what a failed test saw")]
     fn drop(&mut self) {
         if thread::panicking() {
             eprintln!("the screen was:\n{}", self.screen());

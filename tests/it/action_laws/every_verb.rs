@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use hatui::runtime::state::StateDir;
 use hatui_action::action::Outcome;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
 use hatui_app::session::ClusterEvent;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
 use hatui_sim::{Fault, FaultTarget, Scenario};

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use hatui::runtime::state::StateDir;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
+use hatui_app::session::actions::Stage;
 use hatui_sim::Scenario;
 
 use super::{DELETION, RESTART, STOP_LIFETIME, TWO_NODES, dialog, type_command};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_base::wire::{Argv, RunId};
 use hatui_sim::{Fault, FaultTarget, Sim};
 use hatui_test_harness::random_cib::Rng;

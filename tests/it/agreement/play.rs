@@ -7,11 +7,11 @@ use hatui::runtime::once::read_once;
 use hatui::runtime::state::StateDir;
 use hatui::transport::SimulatedCluster;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::{CheckScope, ClusterKind};
 use hatui_base::wire::{NodeKey, Stamp};
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 use hatui_model::model::cluster::headline::verdict_word;
 use hatui_model::observe::FeedOptions;
 use hatui_sim::{Scenario, Sim};
@@ -153,7 +153,6 @@ impl Play {
         self.progress = progress;
     }
 
-    #[expect(clippy::print_stderr, reason = "it is asked for")]
     pub(super) fn say(&self, line: &str) {
         if self.is_traced {
             eprintln!("{:.1?} {line}", self.open.clock.now().since(START));

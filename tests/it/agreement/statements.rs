@@ -91,7 +91,7 @@ impl Statement {
     pub(super) fn of_monitor(session: &Session) -> Self {
         let (cluster, state) = (session.live(), session.live().state());
         let mut statement = Self { has_status: state.has_fresh_status(), ..Self::default() };
-        statement.exit_code = report::exit_code(cluster.verdict());
+        statement.exit_code = cluster.verdict().exit_code();
         let is_live = state.source.as_ref().is_some_and(|(_, freshness)| *freshness == Freshness::Live);
         if let Some(status) = state.status.as_ref().filter(|_| is_live) {
             let down = session.situation().services_down().unwrap();
@@ -117,7 +117,7 @@ impl Statement {
     pub(super) fn of_commands(session: &Session) -> (Self, Vec<String>) {
         let status: Value = serde_json::from_str(&report::json(session.live(), None, true, session.now())).unwrap();
         let options = CheckOptions {
-            if_unreachable: hatui_model::model::Verdict::Unknown,
+            if_unreachable: hatui_model::model::claim::Verdict::Unknown,
             with_fixes: false,
             ascii: true,
             took: Duration::ZERO,
@@ -131,7 +131,7 @@ impl Statement {
             claims: Vec::new(),
         };
         let mut differences = Vec::new();
-        if report::exit_code(check.verdict) != statement.exit_code && !session.is_checking() {
+        if check.verdict.exit_code() != statement.exit_code && !session.is_checking() {
             differences.push(format!("status exits with {}, and check says {}", statement.exit_code, check.text));
         }
         let verdict = samples(&metrics, "hatui_verdict").find(|(_, value)| *value > 0.0).unwrap().0;

@@ -53,7 +53,7 @@ fn options(name: &str, command: &clap::Command) -> String {
         let values = argument.get_value_names().unwrap_or_default().iter().map(ToString::to_string);
         let values =
             if argument.get_action().takes_values() { values.collect::<Vec<_>>().join(" ") } else { String::new() };
-        let name = argument.get_long().map(|long| format!("--{long} ")).unwrap_or_default() + &values;
+        let name = argument.get_long().map_or_default(|long| format!("--{long} ")) + &values;
         text.push_str(&item(name.trim(), &help.to_string().replace("\n\n", " ")));
 
         let choices: Vec<_> = argument.get_possible_values().iter().map(|value| roff(value.get_name())).collect();

@@ -64,7 +64,7 @@ impl Monitor {
     async fn send(&mut self, event: impl Into<Event>) {
         for effect in self.0.app.handle(event, self.0.clock.now()) {
             match effect {
-                Effect::Inject(fault) => self.0.demo.press(fault).unwrap(),
+                Effect::Inject(fault) => drop(self.0.demo.inject(fault).unwrap()),
                 Effect::ReadHistory(..) => self.0.answer_history().await,
                 effect => self.0.perform(effect),
             }

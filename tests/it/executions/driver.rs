@@ -254,7 +254,7 @@ impl Run<'_> {
         self.ran_on_fence_target |= plan.not_asked.iter().any(|not| not.as_str() == node.as_str());
         let times = self.ran.iter().filter(|(other, _)| *other == number).count();
         let fault = if number == self.at { self.fault } else { Fault::None };
-        let not_started = || Exit::NotStarted("no connection".to_owned());
+        let not_started = || Exit::NotStarted("no connection".into());
         let (exit, takes_effect) = match fault {
             Fault::Fails => (Exit::Code(1), false),
             Fault::FailsButWorks => (Exit::Code(1), true),

@@ -128,7 +128,7 @@ impl Replay {
         for resync in &volume.syncs {
             let what = if resync.verify { "verify".to_owned() } else { format!("resync to {}", resync.target) };
             let paused = if resync.is_paused() { " paused" } else { "" };
-            parts.push(format!("{what}{paused} {} %", resync.done.unwrap() / 100));
+            parts.push(format!("{what}{paused} {} %", resync.done.unwrap().whole_percent()));
         }
         if volume.is_new() {
             parts.push("new".to_owned());

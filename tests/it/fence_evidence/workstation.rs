@@ -7,13 +7,14 @@ use hatui::runtime::state::StateDir;
 use hatui_action::forecast::whatif::Question;
 use hatui_action::sequence::drill::engine::DrillOutcome;
 use hatui_action::sequence::drill::script::Drill;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::pages::page;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::{Key, Line};
 use hatui_base::wire::Argv;
+use hatui_model::model::NodeName;
+use hatui_model::model::claim::Verdict;
 use hatui_model::model::tools::fencing::evidence::{DeviceState, NodeDevice};
-use hatui_model::model::{NodeName, Verdict};
 use hatui_sim::{FencePlatform, Scenario, Sim};
 
 use crate::config_pages::type_keys;

@@ -78,7 +78,7 @@ async fn promotion_of_an_old_copy_names_the_policy_that_discards_one_side() {
 async fn split_names_the_policy_that_discards_unless_writes_wait_for_the_fencing() {
     for (fencing, discards) in [(WITHOUT_FENCING, true), (WITH_FENCING, false)] {
         let mut pair = Pair::start(fencing).await;
-        pair.0.demo.press('L').unwrap();
+        pair.0.demo.inject('L').unwrap();
         pair.0.pass(MINUTE).await;
         pair.report_policies(&format!("fencing {fencing};\nafter-sb-1pri discard-secondary;"));
         let answer = pair.what_if(Question::LinkDown(0)).await;

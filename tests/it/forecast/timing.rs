@@ -1,8 +1,8 @@
 //! How long a failover takes, by the settings in force.
 
 use hatui_action::forecast::whatif::Question;
-use hatui_app::app::actions::Stage;
 use hatui_app::session::QueryKind;
+use hatui_app::session::actions::Stage;
 use hatui_model::model::claim::{Claim, WritePause};
 
 use super::{Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use hatui_action::action::intent::Intent;
 use hatui_app::app::Subject;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_model::model::{DrbdName, NodeName};
 

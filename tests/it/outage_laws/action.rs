@@ -5,7 +5,7 @@ use std::time::Duration;
 use hatui_action::action::plan::ActionPlan;
 use hatui_action::action::{Expect, Outcome, StackState};
 use hatui_action::situation::remark::{Remark, RemarkLevel};
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 
 use super::history::{Cause, Interruption};
 use super::shape::{Protection, nodes_in, numbered};
@@ -160,7 +160,7 @@ impl Site {
 
     fn judge_remarks(&mut self, remarks: &[Remark]) {
         for Remark { level, text: words, fix: helps, .. } in remarks {
-            let fix = helps.as_ref().map(|fix| format!(" (fix: {fix})")).unwrap_or_default();
+            let fix = helps.as_ref().map_or_default(|fix| format!(" (fix: {fix})"));
             self.note(format!("    {level:?}: {words}{fix}"));
         }
         for Remark { text: words, .. } in remarks {

@@ -7,7 +7,7 @@ use hatui_action::action::plan::ActionPlan;
 use hatui_action::situation::remark::{Remark, RemarkLevel};
 use hatui_action::syntax::parse;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_base::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};

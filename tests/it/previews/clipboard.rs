@@ -4,8 +4,8 @@ use hatui_action::action::Danger;
 use hatui_action::action::intent::Intent;
 use hatui_action::syntax::parse;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::event::Event;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::effect::Effect;
 use hatui_app::text::Key;
 

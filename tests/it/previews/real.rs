@@ -8,7 +8,7 @@ use crate::support::reports::plan_text;
 use hatui_action::forecast::preview::{PROGRAM, Preview};
 use hatui_action::syntax::parse;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::effect::{Effect, NodeJob};
 use hatui_app::session::{ClusterEvent, ClusterKind};
 use hatui_base::wire::{Exit, NodeKey, RunId, Stamp};

@@ -60,7 +60,7 @@ fn apply_change(resources: &mut [Item], change: &Change) {
         Some(from) => primitive.on.contains(from),
         None => primitive.on.is_empty(),
     });
-    let Some(primitive) = at.map(|at| &mut all[at]) else { return };
+    let Some(primitive) = at.map(|at| &mut *all[at]) else { return };
     match change.kind {
         ChangeKind::Promote => primitive.role = Role::Promoted,
         ChangeKind::Demote => primitive.role = Role::Unpromoted,

@@ -87,6 +87,7 @@ fn planner() -> PlanFn {
                 phase,
                 place: MachineId::Node(node),
                 description: format!("node-{node}: write {file}"),
+                work: format!("node-{node}: write {file}"),
                 job: Job::Write { path: file.to_owned(), mode: 0o644, content: Input::Text("text\n".to_owned()) },
                 after: after.collect(),
                 lasts: Duration::from_secs(20),
@@ -191,7 +192,7 @@ impl World {
             Some(Fault::LostBefore | Fault::PowerCut) => vec![(1, false, Some(Exit::Lost))],
             Some(Fault::LostAfter) => vec![(20, true, Some(Exit::Lost))],
             Some(Fault::GoesOn) => vec![(1, false, Some(Exit::Lost)), (60, true, None)],
-            Some(Fault::NotStarted) => vec![(1, false, Some(Exit::NotStarted("no connection".to_owned())))],
+            Some(Fault::NotStarted) => vec![(1, false, Some(Exit::NotStarted("no connection".into())))],
             Some(Fault::KilledBefore) => vec![],
             Some(Fault::KilledAfter) => vec![(0, true, None)],
             Some(Fault::KilledGoesOn) => vec![(60, true, None)],
@@ -396,6 +397,7 @@ fn every_job() -> Plan {
         } else {
             args.to_owned()
         },
+        work: args.to_owned(),
         job,
         after: if matches!(at, 3 | 10) { vec![at - 1] } else { Vec::new() },
         lasts: Duration::from_secs(10),
@@ -482,6 +484,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
             phase: Phase::Machines,
             place: MachineId::Node(0),
             description: facts.nodes.len().to_string(),
+            work: String::new(),
             job: Job::Connect,
             after: Vec::new(),
             lasts: Duration::ZERO,

@@ -5,15 +5,16 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use hatui_action::sequence::drill::engine::DrillOutcome;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_base::wire::{Argv, Stamp};
 use hatui_model::model::{NodeConnection, NodeName};
 use hatui_provision::failover_test::client::ClientEvent;
 use hatui_provision::failover_test::order::TestOrder;
 use hatui_provision::failover_test::{FailoverTest, TestEvent};
+use hatui_provision::failover_test::{TestPart, writer_argv};
 use hatui_provision::spec::ServiceKind;
-use hatui_provision::{Input, Job, Step, TestPart, writer_argv};
+use hatui_provision::{Input, Job, Step};
 use hatui_test_harness::{Sandbox, require_command};
 use hatui_ui::report::failover_test::{failover_test_json, failover_test_text};
 use regex::Regex;
@@ -156,7 +157,7 @@ async fn report_with_client(network: &str, found: impl FnMut(u64) -> Option<u64>
     let mut spec = existing();
     let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
-    spec.volumes[0].service.clients = hatui_provision::spec::Net::parse(network).into_iter().collect();
+    spec.volumes[0].service.clients = network.parse().ok().into_iter().collect();
     let mut session = two_nodes().await;
     let mut test = FailoverTest::new(&spec, facts, &[TestPart::Move], session.clock.now());
     run_test_with(&mut session, &mut test, |boots| boots.to_string(), found).await;

@@ -2,9 +2,10 @@
 
 use std::process::Command;
 
-use hatui_provision::spec::{Net, Spec};
+use hatui_provision::spec::Spec;
 use hatui_provision::{Domain, Facts, Host, Input, Job, Level, MachineId, Phase, Plan, Probe, plan, removal};
 use hatui_test_harness::{TempFolder, require};
+use ipnet::IpNet;
 
 use super::plan_text;
 use crate::support::provision_fixtures::{blank, facts, golden, host, libvirt_spec};
@@ -122,8 +123,8 @@ fn unusable_libvirt_host_is_refused() {
     let spec = libvirt_spec();
     add(&spec, &facts_with(|host| host.volumes.clear()));
     add(&spec, &facts_with(|host| host.network.clear()));
-    add(&spec, &facts_with(|host| host.network = vec![Net::parse("10.0.0.1/24").unwrap()]));
-    add(&spec, &facts_with(|host| host.network = vec![Net::parse("192.168.122.220/24").unwrap()]));
+    add(&spec, &facts_with(|host| host.network = vec!["10.0.0.1/24".parse::<IpNet>().unwrap()]));
+    add(&spec, &facts_with(|host| host.network = vec!["192.168.122.220/24".parse::<IpNet>().unwrap()]));
     add(&spec, &facts_with(|host| host.machine.taken = vec![libvirt_spec().nodes[1].address]));
     add(&spec, &facts_with(|host| host.machine.is_root = false));
     add(&spec, &facts_with(|host| host.volumes.extend([("debian-12-genericcloud-amd64.qcow2".to_owned(), 30 << 30)])));
@@ -168,6 +169,9 @@ fn a_machine_that_is_off_is_started_and_read_before_more_is_planned() {
     let mut off = facts_with(|host| {
         finished(host);
         host.domains.get_mut("ha-node-2").unwrap().running = false;
+        for (domain, node) in host.domains.values_mut().zip(&spec.nodes) {
+            (domain.id, domain.address) = (Some("1f".to_owned()), Some(node.address));
+        }
     });
     off.nodes[0] = Probe::Read(Box::new(blank(&spec, 0)));
     golden("machines-off", plan_text(&spec, &off));

@@ -6,7 +6,7 @@ use hatui_provision::{Input, Job, Machine};
 use hatui_test_harness::{Sandbox, require_command};
 use hatui_ui::report::provision::checks_text;
 
-use crate::support::provision_fixtures::{EXISTING, blank, facts};
+use crate::support::provision_fixtures::{EXISTING, blank_with, facts};
 use crate::support::provisioning::in_sandbox::InSandbox as _;
 
 const PROGRAM: &str = concat!(
@@ -97,8 +97,9 @@ fn changed_default_page_of_nginx_is_data() {
 fn checks_of_plans(sandbox: &Sandbox) -> [String; 2] {
     let spec = Spec::parse(&EXISTING.replace("[[service]]", "[[service]]\nunits = ['shop']\ndata = ['/var/lib/shop']"))
         .unwrap();
-    let details = sandbox.facts_within(Some(&spec), 30).details;
-    let machines = [0, 1].map(|at| Machine { details: details.clone(), ..blank(&spec, at) });
+    let Machine { directories, users, groups, paths, .. } = sandbox.facts_within(Some(&spec), 30);
+    let read = Machine { directories, users, groups, paths, ..Machine::default() };
+    let machines = [0, 1].map(|at| blank_with(&spec, at, read.clone()));
     let mut chosen = spec.clone();
     chosen.volumes[0].service.data_from = Some(hatui_provision::spec::DataSource::Node(1));
 

@@ -2,10 +2,11 @@
 //! what is written for them.
 
 use hatui_base::wire::Argv;
-use hatui_provision::spec::{Net, Spec};
+use hatui_provision::spec::Spec;
 use hatui_provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, plan, plan_erasing};
 use hatui_test_harness::{Sandbox, require_command};
 use hatui_ui::report::provision::checks_text;
+use ipnet::IpNet;
 
 use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};
 use crate::support::provisioning::in_sandbox::InSandbox as _;
@@ -98,7 +99,7 @@ fn each_node_is_fenced_via_own_host_and_needs_fallback() {
     let planned = |more: &str| {
         let spec = Spec::parse(&format!("{text}{more}")).unwrap();
         let mut hosts = [host(), host()];
-        hosts[spec.nodes[1].host].network = vec![Net::parse("192.168.122.2/24").unwrap()];
+        hosts[spec.nodes[1].host].network = vec!["192.168.122.2/24".parse::<IpNet>().unwrap()];
         plan(
             &spec,
             &Facts {

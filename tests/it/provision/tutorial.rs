@@ -147,7 +147,11 @@ fn sources_of_a_node_move_to_the_archive_and_then_to_the_mirror_of_the_site() {
         let spec = Spec::parse(&format!("{EXISTING}{table}")).unwrap();
         // Without nodes and volumes, no address is probed.
         let read = sandbox.facts_within(Some(&Spec { nodes: Vec::new(), volumes: Vec::new(), ..spec.clone() }), 30);
-        let machines = [0, 1].map(|index| Machine { details: read.details.clone(), ..blank(&spec, index) });
+        let machines = [0, 1].map(|index| Machine {
+            apt_sources: read.apt_sources.clone(),
+            mirror: read.mirror.clone(),
+            ..blank(&spec, index)
+        });
         for step in
             plan(&spec, &facts(machines)).steps.iter().filter(|step| step.description.starts_with("ha-node-1: use "))
         {

@@ -1,10 +1,11 @@
 //! A cluster file and the answers of a completion pass the same rules, and a planned cluster gets the findings of `status`.
 
 use hatui_provision::completion::{Answers, describe_for_completion};
-use hatui_provision::spec::{Net, Spec};
+use hatui_provision::spec::Spec;
 use hatui_provision::{Address, Facts, Machine, MachineId, Probe, facts_argv, plan, read_machine};
 use hatui_sim::machines::HandMade;
 use hatui_ui::report::provision::provision_text;
+use ipnet::IpNet;
 
 use super::deployment::{Deployment, End};
 use super::{START, provision_fixtures};
@@ -118,7 +119,7 @@ fn plans_with_vote(frames: &[&str], change: impl Fn(&mut Facts)) -> [String; 2] 
     let spec = Spec::parse(&format!("{}[corosync]\nqdevice = '{QNETD}'", provision_fixtures::EXISTING)).unwrap();
     let mut server = node(&mut nodes(&spec, "debian 12", frames, |_| {}), 0).clone();
     "another boot".clone_into(&mut server.boot);
-    server.addresses[0].net = Net::parse(&format!("{QNETD}/24")).unwrap();
+    server.addresses[0].net = format!("{QNETD}/24").parse::<IpNet>().unwrap();
     let add_server = |facts: &mut Facts| {
         facts.add(MachineId::Qnetd, Probe::Read(Box::new(server.clone())));
         change(facts);
@@ -138,7 +139,7 @@ fn third_vote_is_refused_on_a_machine_or_an_address_of_the_cluster() {
     for text in plans_with_vote(&[], |_| {}) {
         assert!(text.contains("start corosync-qnetd"), "{text}");
     }
-    let net = Net::parse(&format!("{QNETD}/24")).unwrap();
+    let net = format!("{QNETD}/24").parse::<IpNet>().unwrap();
     let card = Address { device: "eth7".to_owned(), mac: String::new(), net };
     let on_card = plans_with_vote(&[], |facts| node(facts, 1).addresses.push(card.clone()));
     // The address is translated, so no node has it.

@@ -1,10 +1,10 @@
 //! The footer offers what can be done to the selection now, the likeliest first.
 
 use hatui_action::action::catalog::plan;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::command::Command;
 use hatui_app::app::screen::Overlay;
 use hatui_app::app::{App, Pane};
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use proptest::prelude::*;
 use proptest::sample::Index;

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use hatui_app::app::{App, Pane};
 use hatui_app::text::Key;
-use hatui_model::model::{Verdict, units};
+use hatui_model::model::claim::Verdict;
+use hatui_model::model::units;
 use hatui_ui::ui::{self, Appearance, Theme};
 use ratatui::style::{Color, Modifier};
 

@@ -3,9 +3,10 @@
 use hatui_action::action::Outcome;
 use hatui_action::action::catalog::plan;
 use hatui_action::situation::Situation;
+use hatui_action::situation::remark::Remark;
 use hatui_action::syntax::parse;
-use hatui_app::app::actions::Stage;
 use hatui_app::app::command::Command;
+use hatui_app::session::actions::Stage;
 use hatui_base::wire::Argv;
 use hatui_model::model::reports::observation::{Observation, Observed};
 use hatui_model::model::{DrbdName, DrbdPolicies, Text};
@@ -26,9 +27,11 @@ fn warns_of_discard(session: &Session, command: &str, values: [&str; 2]) -> bool
         seen: Observed::DrbdPolicies(policies.into()),
     });
     let situation = Situation { cluster: &cluster, now };
-    let remarks = plan(&parse(command, situation).unwrap(), situation)
-        .map_or_else(|refusal| refusal.reasons, |plan| plan.remarks);
-    remarks.iter().any(|remark| remark.consequence().is_some() && remark.text.contains("DRBD can discard"))
+    let names_discard = |remark: &Remark| remark.text.contains("DRBD can discard");
+    match plan(&parse(command, situation).unwrap(), situation) {
+        Ok(plan) => plan.remarks.iter().any(|remark| remark.consequence().is_some() && names_discard(remark)),
+        Err(refusal) => refusal.reasons.iter().any(names_discard),
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -60,7 +63,7 @@ async fn mark_of_an_outdated_peer_is_no_proof_beside_an_inconsistent_copy() {
     let mut session = Session::start("outage").await;
     complete(&mut session, "resource move nfs ha-node-1").await;
     complete(&mut session, "node standby ha-node-3").await;
-    session.demo.press('B').unwrap();
+    session.demo.inject('B').unwrap();
     session.run_on_first_node(Argv::new("crm_attribute").args(["-N", "ha-node-3", "-n", "standby", "-D"]));
     pass(&mut session, 60).await;
     complete(&mut session, "resource move nfs ha-node-3").await;

@@ -1,9 +1,9 @@
 //! The start of a PostgreSQL that replicates itself. The simulator keeps no data, so each test says what the disks have.
 
 use hatui_action::action::Outcome;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_base::wire::Argv;
-use hatui_sim::Scenario;
+use hatui_sim::{Fault, FaultTarget, Scenario};
 
 use super::outage::{assert_in_order, faults};
 use super::{complete, enter, pass, shown};
@@ -208,11 +208,10 @@ async fn crashed_copy_of_paf_does_not_start_on_the_vote_of_an_old_primary() {
 async fn primary_that_has_lost_its_quorum_gets_the_other_nodes_as_its_fix() {
     let disks = [Disk("1001", STOPPED, 2), Disk("1000", STOPPED, 2), Disk("990", STOPPED, 2)];
     let mut session = running("pgsqlms", disks).await;
-    for node in &NODES[1..] {
-        enter(&mut session, &format!("cluster stop {node}")).await;
-        session.run_until_verdict(node).await;
+    for node in [1, 2] {
+        session.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Stack(node), repairs: false }));
+        pass(&mut session, 30).await;
     }
-    pass(&mut session, 30).await;
     let finding = session.finding("no-quorum").unwrap();
     assert!(finding.fix().iter().any(|step| step.contains("cluster start")), "{finding:?}");
 }

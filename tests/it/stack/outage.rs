@@ -1,9 +1,9 @@
 //! Outages of three nodes with two volumes: `web` on `store` with two copies, `nfs` on `files` with three and DRBD's quorum.
 
 use hatui_action::action::Outcome;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_base::wire::Argv;
-use hatui_model::model::Verdict;
+use hatui_model::model::claim::Verdict;
 
 use super::{MINUTES, complete, enter, pass, shown};
 use crate::support::key_session::{Session, stage};
@@ -11,7 +11,7 @@ use crate::support::key_session::{Session, stage};
 /// Presses keys of the demo's menu of faults, and waits until the nodes have booted.
 pub(super) async fn faults(session: &mut Session, keys: &str) {
     for key in keys.chars() {
-        session.demo.press(key).unwrap();
+        session.demo.inject(key).unwrap();
         pass(session, 1).await;
     }
     pass(session, 70).await;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::support::reports::plan_text;
 use hatui_action::action::Outcome;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
 use hatui_sim::Scenario;

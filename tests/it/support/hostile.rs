@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use hatui_model::model::Relations;
 use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::*;
 
@@ -66,8 +67,12 @@ pub(crate) fn cluster() -> Situation {
         members: vec![Voter { id: NodeId(2), votes: None, name }],
         ..QuorumStatus::default()
     };
-    let error =
-        ConnectionError { kind: ConnectionErrorKind::Failed, cause: evil("cause").into(), hint: evil("hint").into() };
+    let error = ConnectionError {
+        kind: ConnectionErrorKind::Failed,
+        cause: evil("cause").into(),
+        hint: evil("hint").into(),
+        obstacle: None,
+    };
     let volume = PeerVolume {
         replication: Some(Replication::Other(evil("replication").into())),
         disk: Some(DiskState::Other(evil("disk").into())),
@@ -82,13 +87,13 @@ pub(crate) fn cluster() -> Situation {
     };
     let resource = DrbdResource { peers: BTreeMap::from([(1, peer)]), ..DrbdResource::default() };
     let known = situation.cluster.views().values().find_map(|view| view.drbd.as_ref());
-    let mut drbd = known.map(|reported| DrbdStatus::clone(&reported.value)).unwrap_or_default();
+    let mut drbd = known.map_or_default(|reported| DrbdStatus::clone(&reported.value));
     drbd.resources.insert(DrbdName::new(&evil("drbd")), resource);
     situation.observe(
         "ha-node-1",
         [
             Observed::Pacemaker(Arc::new(status)),
-            Observed::Locations(vec![location]),
+            Observed::Constraints { locations: vec![location], relations: Relations::default() },
             Observed::Quorum(quorum),
             Observed::Drbd(Arc::new(drbd)),
             Observed::ToolFailed(Feed::Drbd, evil("tool").into(), evil("kind").into(), error),

@@ -56,7 +56,8 @@ pub(crate) fn replicated(nodes: u32, volumes: u32, change: impl Fn(u32, &mut Drb
         let at = start + Duration::from_secs(second);
         for own in 1..=nodes {
             let store = healthy(own, nodes, volumes);
-            let mut status = DrbdStatus { resources: BTreeMap::from([(DrbdName::new("store"), store)]) };
+            let mut status =
+                DrbdStatus { resources: BTreeMap::from([(DrbdName::new("store"), store)]), values: Vec::new() };
             if second >= CHANGE {
                 change(own, &mut status);
             }

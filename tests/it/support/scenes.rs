@@ -55,7 +55,12 @@ pub(crate) fn denied() -> App {
     let mut situation = named("a status that nobody may read");
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         let refused = |feed, tool: &str, kind: &str, cause: &str| {
-            let error = ConnectionError { kind: ConnectionErrorKind::Denied, cause: cause.into(), hint: Text::new("") };
+            let error = ConnectionError {
+                kind: ConnectionErrorKind::Denied,
+                cause: cause.into(),
+                hint: Text::new(""),
+                obstacle: None,
+            };
             Observed::ToolFailed(feed, tool.into(), kind.into(), error)
         };
         let cib = "Signon to CIB failed: Transport endpoint is not connected";

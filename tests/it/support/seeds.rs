@@ -8,7 +8,6 @@ pub(crate) fn pick<T: Copy>(rng: &mut Rng, choices: &[T]) -> T {
 }
 
 /// Fails with the seeds whose play has panicked, and if more than half were refused. `play` returns whether it was confirmed.
-#[expect(clippy::print_stdout, reason = "a long run reports its counts")]
 pub(crate) fn play_all(count: u32, play: fn(u64) -> bool) {
     let seeds = seeds(count.into());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);

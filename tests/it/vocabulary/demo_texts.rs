@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use hatui_action::forecast::whatif::Question;
 use hatui_app::app::App;
-use hatui_app::app::actions::Stage;
+use hatui_app::session::actions::Stage;
 use hatui_app::session::{CheckScope, Explanation, QueryKind};
 use hatui_app::text::Key;
 use hatui_model::model::ResourceId;

@@ -1,10 +1,11 @@
 //! Questions and their answers.
 
-use hatui_action::forecast::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
+use hatui_action::forecast::whatif::{self, Answer, Question, ResourceOutcome};
 use std::time::Duration;
 
 use hatui_app::app::App;
 use hatui_app::session::{ClusterEvent, QueryKind};
+use hatui_model::model::claim::Verdict;
 use hatui_model::model::reports::observation::Observed;
 use hatui_model::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
 
@@ -46,7 +47,7 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     assert_eq!(queries.len(), 2);
     let query = app.session.queries().of(QueryKind::Matrix).unwrap();
     let answer = query.matrix.rows()[0].answer.as_ref().unwrap();
-    assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
+    assert_eq!(answer.outlook, Verdict::Healthy, "{:?}", answer.reasons);
     assert_eq!(*outcome(answer, "web"), ResourceOutcome::Recovered([node("ha-node-2")].into()));
     assert_eq!(*outcome(answer, "db-clone"), ResourceOutcome::Promoted([node("ha-node-2")].into()));
     assert_eq!(answer.quorum, Some(true));
@@ -65,7 +66,7 @@ fn losing_two_of_three_nodes_loses_quorum_and_services() {
         ["plan", "7", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0", "--show-scores"]
     );
     let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
+    assert_eq!((answer.outlook, answer.quorum), (Verdict::Critical, Some(false)));
     // Resources that still appear on an unfenced node do not count.
     assert_eq!(*outcome(&answer, "web"), ResourceOutcome::Down);
     assert!(has_reason(&answer, "quorum would be lost (1 vote left, 2 needed)"), "{:?}", answer.reasons);
@@ -75,12 +76,12 @@ fn losing_two_of_three_nodes_loses_quorum_and_services() {
 fn single_survivor_keeps_quorum_only_with_two_node() {
     let mut app = named(TWO).app();
     let answer = answer_to(&mut app, lost(&["ha-node-1"]));
-    assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
+    assert_eq!(answer.outlook, Verdict::Healthy, "{:?}", answer.reasons);
     assert!(has_reason(&answer, "two_node") && has_reason(&answer, "1 UpToDate copy of store left: ha-node-2"));
     assert_eq!(*outcome(&answer, "store-clone"), ResourceOutcome::Promoted([node("ha-node-2")].into()));
     let mut app = named("two nodes without two_node lose quorum with either").app();
     let answer = answer_to(&mut app, lost(&["ha-node-2"]));
-    assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)), "{:?}", answer.reasons);
+    assert_eq!((answer.outlook, answer.quorum), (Verdict::Critical, Some(false)), "{:?}", answer.reasons);
     let mut app = named(TWO).app();
     let answer = answer_to(&mut app, lost(&["ha-node-1", "ha-node-2"]));
     assert!(
@@ -88,7 +89,7 @@ fn single_survivor_keeps_quorum_only_with_two_node() {
         "{:?}",
         answer.reasons
     );
-    assert_eq!(answer.outlook, Outlook::Down);
+    assert_eq!(answer.outlook, Verdict::Critical);
 }
 
 #[test]
@@ -115,7 +116,7 @@ fn quorum_accounts_for_qdevice_and_tie_breaker() {
         quorum.flags.push("AutoTieBreaker".into());
     });
     let answer = two_lost(&heavy);
-    assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Down), "{:?}", answer.reasons);
+    assert_eq!((answer.quorum, answer.outlook), (None, Verdict::Critical), "{:?}", answer.reasons);
     assert!(has_reason(&answer, "auto_tie_breaker decides"), "{:?}", answer.reasons);
 }
 
@@ -128,11 +129,11 @@ fn the_loss_of_the_last_up_to_date_copy_is_reported() {
     let bad: Vec<_> =
         outlooks.iter().filter(|(_, answer)| has_reason(answer, "no UpToDate copy of store would be left")).collect();
     assert_eq!(bad.len(), 1, "{outlooks:?}");
-    assert_eq!(bad[0].1.outlook, Outlook::Down);
+    assert_eq!(bad[0].1.outlook, Verdict::Critical);
     let mut cut = named("the connection is lost and being tried").app();
     let answer = answer_to(&mut cut, lost(&["ha-node-1"]));
     assert!(
-        has_reason(&answer, "may be outdated: ha-node-2") && answer.outlook == Outlook::Down,
+        has_reason(&answer, "may be outdated: ha-node-2") && answer.outlook == Verdict::Critical,
         "{:?}",
         answer.reasons
     );
@@ -154,7 +155,7 @@ fn resource_failure_uses_monitor_of_its_role() {
         "the promoted copy by the monitor of that role"
     );
     let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
-    assert_eq!(matrix.outlook(), Outlook::Fine, "{matrix:?}");
+    assert_eq!(matrix.outlook(), Verdict::Healthy, "{matrix:?}");
     let answer = matrix.rows()[1].answer.as_ref().unwrap();
     assert_eq!(
         *outcome(answer, "db-clone"),
@@ -171,7 +172,7 @@ fn a_failure_without_a_monitor_is_not_detected() {
     let queries = answer_all(&mut app, effects);
     assert_eq!(queries.len(), 1, "only what is configured was asked for");
     let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!(answer.outlook, Outlook::Down);
+    assert_eq!(answer.outlook, Verdict::Critical);
     assert!(has_reason(&answer, "failure not detected"), "{:?}", answer.reasons);
 }
 
@@ -183,7 +184,7 @@ fn a_failure_that_the_scheduler_ignores_is_unknown() {
     // The scheduler's output ignores the failure.
     answer_with(&mut app, effects, |app, _| super::stub_scheduler::reply(app, &["plan".into(), "0".into()]));
     let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!(answer.outlook, Outlook::Unknown, "{:?}", answer.reasons);
+    assert_eq!(answer.outlook, Verdict::Unknown, "{:?}", answer.reasons);
 }
 
 #[test]
@@ -192,7 +193,7 @@ fn link_question_is_answered_without_simulation() {
     let effects = app.session.simulate(QueryKind::Matrix, vec![Question::LinkDown(0)]);
     assert!(effects.is_empty());
     let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!((answer.outlook, answer.quorum), (Outlook::Fine, Some(true)));
+    assert_eq!((answer.outlook, answer.quorum), (Verdict::Healthy, Some(true)));
     assert!(has_reason(&answer, "ha-node-1 and ha-node-2: only link 1 left"), "{:?}", answer.reasons);
     assert!(whatif::link_down(app.session.situation(), 7).is_err());
     // Link 0 of ha-node-3 is already down.
@@ -206,7 +207,7 @@ fn link_question_is_answered_without_simulation() {
     let other = 1 - out;
     app.session.simulate(QueryKind::Matrix, vec![Question::LinkDown(other)]);
     let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!((answer.outlook, answer.quorum), (Outlook::Degraded, Some(true)), "{:?}", answer.reasons);
+    assert_eq!((answer.outlook, answer.quorum), (Verdict::Degraded, Some(true)), "{:?}", answer.reasons);
     assert!(
         has_reason(&answer, "would be a partition without quorum")
             && has_reason(&answer, "ha-node-1, ha-node-2 would fence ha-node-3"),
@@ -264,7 +265,7 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     assert_eq!(finish_run(&mut app, run, stdout), [], "nothing more");
     let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.is_cancelled());
-    assert!(matrix.progress().0 < total && matrix.outlook() == Outlook::Unknown);
+    assert!(matrix.progress().0 < total && matrix.outlook() == Verdict::Unknown);
 }
 
 #[test]
@@ -293,9 +294,9 @@ fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
     assert_eq!(queries.len(), 1, "not asked again and again");
     let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     let answer = matrix.rows()[0].answer.as_ref().unwrap();
-    assert_eq!((answer.outlook, answer.quorum), (Outlook::Unknown, Some(true)));
+    assert_eq!((answer.outlook, answer.quorum), (Verdict::Unknown, Some(true)));
     assert!(has_reason(answer, "permission denied") && has_reason(answer, "quorum kept"), "{:?}", answer.reasons);
-    assert_eq!(matrix.rows()[2].answer.as_ref().unwrap().outlook, Outlook::Fine, "a link needs nobody");
+    assert_eq!(matrix.rows()[2].answer.as_ref().unwrap().outlook, Verdict::Healthy, "a link needs nobody");
 }
 
 #[test]
@@ -311,7 +312,7 @@ fn without_current_data_no_question_is_asked() {
     assert!(!is_over(&app));
     assert_eq!(app.handle(ClusterEvent::Tick, late), []);
     let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
-    assert!(matrix.is_over() && matrix.outlook() == Outlook::Unknown);
+    assert!(matrix.is_over() && matrix.outlook() == Verdict::Unknown);
 }
 
 #[test]
@@ -333,7 +334,8 @@ fn unknown_names_are_refused() {
 #[test]
 fn without_data_from_corosync_quorum_is_unknown() {
     let mut situation = named(THREE);
-    let denied = ConnectionError { kind: ConnectionErrorKind::Denied, cause: "no".into(), hint: Text::new("") };
+    let denied =
+        ConnectionError { kind: ConnectionErrorKind::Denied, cause: "no".into(), hint: Text::new(""), obstacle: None };
     for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         situation.observe(
             name,
@@ -345,9 +347,9 @@ fn without_data_from_corosync_quorum_is_unknown() {
     let queries = answer_all(&mut app, effects);
     assert_eq!(queries[1], ["plan", "3", "--node-fail", "ha-node-1", "--show-scores"], "no claim about unknown quorum");
     let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!((answer.quorum, answer.outlook >= Outlook::Unknown), (None, true), "{:?}", answer.reasons);
+    assert_eq!((answer.quorum, answer.outlook >= Verdict::Unknown), (None, true), "{:?}", answer.reasons);
     let answer = reboot_answer(&mut app, "ha-node-1");
-    assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Unknown), "{:?}", answer.reasons);
+    assert_eq!((answer.quorum, answer.outlook), (None, Verdict::Unknown), "{:?}", answer.reasons);
     assert!(has_reason(&answer, "quorum unknown"), "{:?}", answer.reasons);
 }
 
@@ -365,19 +367,19 @@ fn reboot_answer(app: &mut App, name: &str) -> Answer {
 #[test]
 fn reboot_answer_has_expected_outlook_and_reason() {
     let answer = reboot_answer_in(THREE, "ha-node-1");
-    assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
+    assert_eq!(answer.outlook, Verdict::Healthy, "{:?}", answer.reasons);
     assert!(has_reason(&answer, "move web, db-clone away, in 5 steps"), "what would move: {:?}", answer.reasons);
-    let table: &[(&str, &str, Outlook, &str)] = &[
-        (TWO, "ha-node-2", Outlook::Fine, "1 UpToDate copy of store left: ha-node-1"),
-        ("two nodes without two_node lose quorum with either", "ha-node-2", Outlook::Down, "quorum would be lost"),
-        ("a lost node is UNCLEAN", "ha-node-2", Outlook::Down, "it must be fenced first"),
-        ("a lost node is UNCLEAN", "ha-node-1", Outlook::Down, "the cluster waits for its fencing"),
-        ("a node that left cleanly", "ha-node-1", Outlook::Degraded, "redundancy already reduced"),
-        ("maintenance mode: everything is unmanaged", "ha-node-1", Outlook::Down, "go down and are not recovered"),
-        ("a node in maintenance", "ha-node-1", Outlook::Down, "ha-node-1 is in maintenance"),
-        ("Pacemaker is all green while both ends", "ha-node-1", Outlook::Down, "split brain"),
-        ("a resync with the time", "ha-node-1", Outlook::Down, "no UpToDate copy of store would be left"),
-        ("no quorum anywhere", "ha-node-1", Outlook::Down, "no quorum even now"),
+    let table: &[(&str, &str, Verdict, &str)] = &[
+        (TWO, "ha-node-2", Verdict::Healthy, "1 UpToDate copy of store left: ha-node-1"),
+        ("two nodes without two_node lose quorum with either", "ha-node-2", Verdict::Critical, "quorum would be lost"),
+        ("a lost node is UNCLEAN", "ha-node-2", Verdict::Critical, "it must be fenced first"),
+        ("a lost node is UNCLEAN", "ha-node-1", Verdict::Critical, "the cluster waits for its fencing"),
+        ("a node that left cleanly", "ha-node-1", Verdict::Degraded, "redundancy already reduced"),
+        ("maintenance mode: everything is unmanaged", "ha-node-1", Verdict::Critical, "go down and are not recovered"),
+        ("a node in maintenance", "ha-node-1", Verdict::Critical, "ha-node-1 is in maintenance"),
+        ("Pacemaker is all green while both ends", "ha-node-1", Verdict::Critical, "split brain"),
+        ("a resync with the time", "ha-node-1", Verdict::Critical, "no UpToDate copy of store would be left"),
+        ("no quorum anywhere", "ha-node-1", Verdict::Critical, "no quorum even now"),
     ];
     let mut failures = Vec::new();
     for (start, name, outlook, reason) in table {

@@ -4,10 +4,11 @@ use std::path::Path;
 use std::process::Command;
 
 use hatui_action::forecast::preview::PROGRAM;
-use hatui_action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
+use hatui_action::forecast::whatif::{self, Question, ResourceOutcome};
 use hatui_app::app::App;
 use hatui_app::session::{ClusterEvent, ClusterKind, QueryKind};
 use hatui_base::wire::{NodeKey, Stamp};
+use hatui_model::model::claim::Verdict;
 use hatui_model::model::{Feed, NodeName};
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
@@ -92,7 +93,7 @@ fn the_real_scheduler_answers_every_question() {
     };
     for row in matrix.rows() {
         let answer = row.answer.as_ref().unwrap();
-        assert_ne!(answer.outlook, Outlook::Unknown, "{}: {:?}", row.question.title(), answer.reasons);
+        assert_ne!(answer.outlook, Verdict::Unknown, "{}: {:?}", row.question.title(), answer.reasons);
         assert!(answer.revision.is_some() && answer.budget.is_some());
     }
     let outcome = |question: &Question, id: &str| {
@@ -105,10 +106,10 @@ fn the_real_scheduler_answers_every_question() {
     assert!(matches!(outcome(&one, "ms-db"), ResourceOutcome::Promoted(_)), "{:?}", outcome(&one, "ms-db"));
     assert_eq!(outcome(&one, "g-web"), ResourceOutcome::Unchanged);
     assert_eq!(answer(&one).fences.len(), 1);
-    assert_ne!(answer(&one).outlook, Outlook::Down, "{:?}", answer(&one).reasons);
+    assert_ne!(answer(&one).outlook, Verdict::Critical, "{:?}", answer(&one).reasons);
     assert!(matches!(outcome(&lost(&["node-1"]), "g-web"), ResourceOutcome::Recovered(_)));
     let two = lost(&["node-1", "node-2"]);
-    assert_eq!((answer(&two).outlook, answer(&two).quorum), (Outlook::Down, Some(false)));
+    assert_eq!((answer(&two).outlook, answer(&two).quorum), (Verdict::Critical, Some(false)));
     assert_eq!(
         outcome(&two, "g-web"),
         ResourceOutcome::Down,
@@ -119,7 +120,13 @@ fn the_real_scheduler_answers_every_question() {
     for question in
         [failed("db", "node-3"), failed("db", "node-1"), failed("ping", "node-2"), failed("web-app", "node-1")]
     {
-        assert_eq!(answer(&question).outlook, Outlook::Fine, "{}: {:?}", question.title(), answer(&question).reasons);
+        assert_eq!(
+            answer(&question).outlook,
+            Verdict::Healthy,
+            "{}: {:?}",
+            question.title(),
+            answer(&question).reasons
+        );
         assert!(!answer(&question).changes.is_empty());
     }
     assert_eq!(outcome(&failed("web-app", "node-1"), "g-web"), ResourceOutcome::Recovered([node("node-1")].into()));
@@ -129,6 +136,6 @@ fn the_real_scheduler_answers_every_question() {
     let queries = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(queries[1][..5], ["set", "node", "node-1", "standby", "on"]);
     let reboot = app.session.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
-    assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
+    assert_eq!(reboot.outlook, Verdict::Healthy, "{:?}", reboot.reasons);
     assert!(reboot.reasons.iter().any(|reason| reason.description.contains("g-web away")), "{reboot:?}");
 }

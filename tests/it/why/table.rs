@@ -133,8 +133,7 @@ impl World {
                 [
                     Observed::Pacemaker(Arc::clone(&status)),
                     Observed::Quorum(quorum),
-                    Observed::Locations(self.locations.clone()),
-                    Observed::Relations(self.relations.clone()),
+                    Observed::Constraints { locations: self.locations.clone(), relations: self.relations.clone() },
                 ],
             );
         }

@@ -25,6 +25,7 @@ impl ActionStep {
     pub(super) fn new(description: impl Into<String>, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Self {
         Self {
             description: description.into(),
+            named_node: None,
             argv,
             at: StepNode::Asked,
             deadline: QUICK,

@@ -163,10 +163,7 @@ pub(super) fn takeover_time(
 
 /// The time of a change that the status requested at `at` was the first to show.
 pub(super) fn noticed_at(situation: Situation<'_>, at: Stamp) -> TimeRange {
-    TimeRange::between(
-        at.before(situation.cluster.source().map(crate::model::View::polling_delay).unwrap_or_default()),
-        at,
-    )
+    TimeRange::between(at.before(situation.cluster.source().map_or_default(crate::model::View::polling_delay)), at)
 }
 
 /// The latest time of what a node has recorded in this second, if the status requested at `at` was the first to show it.

@@ -75,6 +75,8 @@ pub enum Undo {
 pub struct ActionStep {
     /// The purpose, as an imperative phrase.
     pub description: String,
+    /// The node that the description names as the place of the work.
+    pub named_node: Option<NodeName>,
     /// The command, without environment and sudo.
     pub argv: Argv,
     /// Where it runs.
@@ -102,7 +104,7 @@ impl ActionStep {
 
     /// The purpose with the node that runs the command, unless it names that node already.
     pub fn description_on(&self, node: &NodeName) -> String {
-        let is_named = format!("{} ", self.description).contains(&format!(" on {node} "));
+        let is_named = self.named_node.as_ref() == Some(node);
         if is_named { self.description.clone() } else { format!("{} (via {node})", self.description) }
     }
 }

@@ -3,6 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use crate::model::AccessObstacle;
 use crate::model::tools::drbd::generations::Relation;
 use crate::model::tools::outage::stored::{STOP_MARK, StoredCopy, StoredState};
 use crate::model::{
@@ -267,7 +268,7 @@ pub(super) fn sign_of_life(situation: Situation<'_>, node: &NodeName) -> Option<
     let by_ssh = cluster.views().iter().find_map(|(key, view)| match &view.contact.value {
         Contact::Refused(error) => Some(format!("{key} answers over ssh: {}", error.kind)),
         Contact::Lost { trouble, .. }
-            if trouble.kind != ConnectionErrorKind::Jump && trouble.cause.contains("refused") =>
+            if trouble.kind != ConnectionErrorKind::Jump && trouble.obstacle == Some(AccessObstacle::Refusal) =>
         {
             Some(format!("{key} refuses the ssh connection, so it has power"))
         }

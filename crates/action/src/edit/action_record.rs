@@ -35,7 +35,7 @@ impl RecordedCluster {
     pub fn of(cluster: &Cluster, title: Option<&str>) -> Self {
         Self {
             entry: title.map(str::to_owned),
-            cluster: cluster.name().map(Text::to_string).unwrap_or_default(),
+            cluster: cluster.name().map_or_default(Text::to_string),
             nodes: cluster.state().nodes.iter().map(|row| row.name.to_string()).collect(),
         }
     }

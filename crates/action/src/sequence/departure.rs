@@ -1,6 +1,7 @@
 //! What speaks against taking one node away: the cluster needs it, or it could not return.
 
-use crate::forecast::whatif::{Answer, Matrix, Outlook};
+use crate::forecast::whatif::{Answer, Matrix};
+use crate::model::claim::Verdict;
 use crate::model::tools::run_mark::RUN_MARK;
 use crate::model::units::joined;
 use crate::model::{Finding, NodeName};
@@ -16,8 +17,8 @@ pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -
     let is_of_other =
         |gap: &ClusterGap| gap.kind == GapKind::Copy || (gap.kind == GapKind::Node && !gap.nodes.contains(node));
     let is_explained = !gaps.is_empty() || ClusterGaps::of(situation).gaps.iter().any(is_of_other);
-    let is_reduced = answer.outlook == Outlook::Degraded && (!is_explained || answer.quorum == Some(false));
-    if answer.outlook > Outlook::Degraded || is_reduced {
+    let is_reduced = answer.outlook == Verdict::Degraded && (!is_explained || answer.quorum == Some(false));
+    if answer.outlook > Verdict::Degraded || is_reduced {
         let worst = answer.reasons.iter().filter(|reason| reason.level == answer.outlook);
         let cause = joined(worst.map(|reason| &reason.description), "; ");
         gaps.push(match answer.quorum {
@@ -56,5 +57,5 @@ pub fn gate(
 
 /// What keeps the gate of a node closed, for the tests that compare it with the other answers.
 pub fn gate_obstacles(node: &NodeName, checks: &Matrix, situation: Situation<'_>) -> Vec<String> {
-    gate(Some(node), Some(checks), &GapTolerance::default(), situation).err().map(|own| own.texts()).unwrap_or_default()
+    gate(Some(node), Some(checks), &GapTolerance::default(), situation).err().map_or_default(|own| own.texts())
 }

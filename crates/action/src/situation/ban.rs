@@ -104,7 +104,7 @@ impl TimedBan {
     }
 
     pub(crate) fn id(&self) -> Text {
-        let node = self.node.as_ref().map(|node| format!("-on-{node}")).unwrap_or_default();
+        let node = self.node.as_ref().map_or_default(|node| format!("-on-{node}"));
         constraint_id(&format!("{BAN_PREFIX}{}{node}", self.resource))
     }
 

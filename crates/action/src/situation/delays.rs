@@ -46,7 +46,7 @@ pub(crate) fn device_delay(situation: Situation<'_>, node: &NodeName) -> Option<
 }
 
 fn duration(text: Option<&str>) -> Duration {
-    text.and_then(read_milliseconds).map(Duration::from_millis).unwrap_or_default()
+    text.and_then(read_milliseconds).map_or_default(Duration::from_millis)
 }
 
 /// The delay for a node. `None`: the configuration is unknown, or the node has several ways of fencing without an order.
@@ -113,10 +113,10 @@ fn has_highest_priority(situation: Situation<'_>, cib: CibElement<'_>, node: &No
 
 /// The token timeout of Corosync.
 pub fn token(situation: Situation<'_>) -> Option<Duration> {
-    situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max()
+    situation.cluster.views().values().filter_map(|view| Some(view.timers?.token)).max()
 }
 
 /// The consensus timeout of Corosync, which follows the token timeout when a node is lost.
 pub(crate) fn consensus(situation: Situation<'_>) -> Option<Duration> {
-    situation.cluster.views().values().filter_map(|view| view.timers.consensus).max()
+    situation.cluster.views().values().filter_map(|view| view.timers?.consensus).max()
 }

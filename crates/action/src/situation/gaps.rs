@@ -462,7 +462,7 @@ fn copy_gaps(situation: Situation<'_>, replica: &ReplicaSet) -> Vec<ClusterGap> 
     gaps
 }
 
-/// One gap stands for all copies that are not checked, because each becomes a standby in turn.
+/// One gap stands for all copies that are not checked, because each becomes a replica in turn.
 fn database_gaps(set: &CopySet) -> Vec<ClusterGap> {
     let name = &set.name;
     let bad = set.bad_copies().map(|copy| {

@@ -382,7 +382,7 @@ impl<'a> Situation<'a> {
         let mut keys = vec![FactKey::Quorate, FactKey::Maintenance];
         keys.extend(self.nodes().into_iter().map(|node| FactKey::Node(node.clone())));
         for id in resources {
-            let parts = self.find(id).map(|found| found.primitives()).unwrap_or_default();
+            let parts = self.find(id).map_or_default(|found| found.primitives());
             keys.extend(parts.into_iter().map(|primitive| FactKey::Resource(primitive.id.clone())));
         }
         keys.extend(self.disk_keys());
@@ -464,7 +464,7 @@ impl<'a> Situation<'a> {
 
     /// The placements of all primitives.
     pub fn placements(&self) -> crate::model::Placement {
-        self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
+        self.status().map_or_default(|status| placements_of(&status.resources))
     }
 
     /// The last fencing of a node that counts, by the latest time that any node gives it. Each fencer records the end by its own
@@ -511,5 +511,5 @@ fn primitives_of(item: &Item) -> Vec<&Primitive> {
 
 /// The progress of a resync: ` (38 %)`; empty if unknown.
 pub(crate) fn progress_suffix(resync: &Resync) -> String {
-    resync.done.map_or_else(String::new, |done| format!(" ({} %)", done / 100))
+    resync.done.map_or_else(String::new, |done| format!(" ({} %)", done.whole_percent()))
 }

@@ -37,7 +37,7 @@ impl<'a> Situation<'a> {
 
     /// The nodes that must not simulate the cluster without these nodes. Empty also if no other node can.
     pub fn wrong_schedulers(&self, leaving: &[NodeName]) -> Vec<&'a NodeName> {
-        let wrong = self.next_dc(leaving).map(|dc| self.nodes_unlike(dc)).unwrap_or_default();
+        let wrong = self.next_dc(leaving).map_or_default(|dc| self.nodes_unlike(dc));
         if self.command_node(&wrong).is_some() { wrong } else { Vec::new() }
     }
 

@@ -18,7 +18,7 @@
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
 //!   that does not mark them.
 
-pub mod actions;
+mod actions;
 mod acts;
 mod answers;
 mod clusters;

@@ -11,7 +11,7 @@ use crate::wire::{NodeKey, SudoRefusal};
 
 /// Whether only a prompt of ssh or for sudo's password can end a refusal.
 fn awaits_prompt(error: &ConnectionError) -> bool {
-    error.needs_login() || error.is_unknown_host() || SudoRefusal::of(&error.cause) == Some(SudoRefusal::Password)
+    error.needs_login() || error.is_unknown_host() || error.sudo_refusal() == Some(SudoRefusal::Password)
 }
 
 impl App {

@@ -3,9 +3,10 @@
 use super::command::Command;
 use super::{App, Pane, Subject};
 use crate::action::{Downtime, OutagePhase};
+use crate::model::claim::Verdict;
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding, ClaimWord};
 use crate::model::tools::chain::VolumeChain;
-use crate::model::{Failovers, Item, Role, Takeover, Verdict};
+use crate::model::{Failovers, Item, Role, Takeover};
 use crate::session::DurationRecord;
 use crate::session::client::is_service;
 

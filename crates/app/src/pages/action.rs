@@ -14,7 +14,7 @@ use self::sections::remark;
 use super::action_edit::{put_differences, put_need};
 use crate::action::Execution;
 use crate::model::Cluster;
-use crate::model::units::{format_seconds, percent};
+use crate::model::units::format_seconds;
 use crate::session::Session;
 use crate::session::actions::Stage;
 use crate::situation::remark::Refusal;
@@ -114,8 +114,8 @@ fn running(session: &Session, execution: &Execution, is_unfolded: bool, page: &m
     }
     page.put(Line::of(Tone::Accent, format!("Step {step} of {total}: {}", progress.description)).and(Tone::Dim, times));
     for resync in &resyncs {
-        let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
-        let left = resync.eta_s.map(|left| format!(", {} left", format_seconds(left))).unwrap_or_default();
+        let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {done}"));
+        let left = resync.eta_s.map_or_default(|left| format!(", {} left", format_seconds(left)));
         page.note(&format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" }));
     }
     if let Some(commands) = execution.by_hand(session.situation()) {

@@ -32,7 +32,9 @@ impl ConfigListing {
         let top = document.configuration();
         let scope = RuleScope::new(top, cluster.state().status.as_deref(), (!cluster.is_recorded()).then_some(at));
         let denied = match cluster.cib() {
-            CibReading::Partial { denied, why, .. } => Some(DeniedSections { names: denied.clone(), why: why.clone() }),
+            CibReading::Partial { denied, why, .. } => {
+                Some(DeniedSections { names: denied.clone(), why: why.description.clone() })
+            }
             _ => None,
         };
         Self { entries: entries(top, &scope), needs: resource_needs(top), denied, at, document }

@@ -36,11 +36,7 @@ pub fn span_text(times: &TimeSpan) -> String {
 
 /// `web recovers on ha-node-2, down 11 to 13 s`.
 pub fn forecast_text(plan: &FaultPlan) -> String {
-    let down = plan
-        .downtime
-        .as_ref()
-        .map(|times| format!(", down {} in earlier drills", span_text(times)))
-        .unwrap_or_default();
+    let down = plan.downtime.as_ref().map_or_default(|times| format!(", down {} in earlier drills", span_text(times)));
     let twice = if plan.may_return_twice { ", perhaps twice" } else { "" };
     let back = plan.returns_to.as_ref().map(|node| format!("; then it is interrupted for its return to {node}{twice}"));
     let start = if plan.interrupts { "; also interrupts" } else { "; but it interrupts" };
@@ -246,9 +242,9 @@ fn put_listed_gaps(drill: &Drill, page: &mut PageBuilder) {
 fn put_replication_warning(session: &Session, plans: &[FaultPlan], page: &mut PageBuilder) {
     let victims: Vec<_> = plans.iter().flat_map(|plan| plan.victims.clone()).collect();
     for set in promoted_on(&victims, session.situation()) {
-        let standbys = set.copies.iter().filter(|copy| copy.role == CopyRole::Standby);
+        let replicas = set.copies.iter().filter(|copy| copy.role == CopyRole::Replica);
         let name = &set.name;
-        let warning = match standbys.map(DataCopy::loss).max() {
+        let warning = match replicas.map(DataCopy::loss).max() {
             Some(CopyLoss::Nothing) => continue,
             Some(CopyLoss::NotChecked) | None => {
                 format!("If {name} replicates asynchronously, it loses its last commits.")

@@ -182,7 +182,7 @@ pub(crate) fn phases_of(incident: &Incident) -> Vec<PhaseLength> {
         return worst.measured_phases.clone();
     }
     let total = incident.worst_downtime().and_then(ServiceDowntime::shown_length);
-    total.map(|total| stored_phase_lengths(&incident.phase_times(), total)).unwrap_or_default()
+    total.map_or_default(|total| stored_phase_lengths(&incident.phase_times(), total))
 }
 
 fn quote_text(quote: &PastQuote) -> String {

@@ -9,8 +9,9 @@ use super::action::moves;
 use crate::action::Downtime;
 use crate::forecast::whatif::timing::{ExpectedPhase, FailoverTime};
 use crate::forecast::whatif::{
-    Answer, AnswerClaims, AnswerReason, Matrix, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
+    Answer, AnswerClaims, AnswerReason, Matrix, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
+use crate::model::claim::Verdict;
 use crate::model::claim::{Claim, ClaimKind, ClaimWord, REBOOT_TITLE};
 use crate::model::units::count;
 use crate::model::{NodeName, units};
@@ -22,12 +23,12 @@ use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Shortener
 const MIN_SPARE_ROWS: usize = 6;
 
 /// The tone and the sign of an outlook.
-fn sign(outlook: Outlook) -> (Tone, &'static str) {
+fn sign(outlook: Verdict) -> (Tone, &'static str) {
     match outlook {
-        Outlook::Fine => (Tone::Good, "●"),
-        Outlook::Degraded => (Tone::Warn, "▲"),
-        Outlook::Unknown => (Tone::Dim, "?"),
-        Outlook::Down => (Tone::Bad, "✗"),
+        Verdict::Healthy => (Tone::Good, "●"),
+        Verdict::Degraded => (Tone::Warn, "▲"),
+        Verdict::Unknown => (Tone::Dim, "?"),
+        Verdict::Critical => (Tone::Bad, "✗"),
     }
 }
 
@@ -129,7 +130,7 @@ fn state(session: &Session, context: &PageContext<'_>, query: &Query, page: &mut
 
 /// The answers that have the same result, with one claim for all.
 struct SameAnswers<'a> {
-    outlook: Outlook,
+    outlook: Verdict,
     claim: Claim,
     questions: Vec<&'a Question>,
 }
@@ -150,8 +151,8 @@ fn by_result<'a>(session: &Session, matrix: &'a Matrix, kind: ClaimKind) -> Vec<
 }
 
 /// The result in a word or two. `against`: the word if something speaks against it.
-fn result_label(outlook: Outlook, claim: &Claim, word: ClaimWord<'_>, against: &str) -> String {
-    claim.label(word).unwrap_or_else(|| if outlook == Outlook::Fine { "unchecked" } else { against }.to_owned())
+fn result_label(outlook: Verdict, claim: &Claim, word: ClaimWord<'_>, against: &str) -> String {
+    claim.label(word).unwrap_or_else(|| if outlook == Verdict::Healthy { "unchecked" } else { against }.to_owned())
 }
 
 fn totals(session: &Session, matrix: &Matrix) -> Line {
@@ -166,7 +167,7 @@ fn totals(session: &Session, matrix: &Matrix) -> Line {
             return Line::of(Tone::Good, claim.statement(ClaimWord::CanBeRebooted(&nodes)));
         }
         let (word, against) =
-            if are_reboots { (ClaimWord::Yes, outlook.safe()) } else { (ClaimWord::Recover, outlook.word()) };
+            if are_reboots { (ClaimWord::Yes, outlook.safe()) } else { (ClaimWord::Recover, outlook.outlook()) };
         let text = format!("{} {}", questions.len(), result_label(outlook, &claim, word, against));
         line = line.then(if index == 0 { " " } else { ", " }).and(Tone::of_claim(&claim), text);
         if are_several {
@@ -221,7 +222,7 @@ fn service_cell(service: &ServiceOutcome, answer: &Answer, claims: &AnswerClaims
             (Tone::of_claim(&claim), text)
         }
         // Only a resource that serves no client can stop in a good case, such as a fence device.
-        ResourceOutcome::Down if answer.outlook == Outlook::Fine => (Tone::Dim, "stops".to_owned()),
+        ResourceOutcome::Down if answer.outlook == Verdict::Healthy => (Tone::Dim, "stops".to_owned()),
         ResourceOutcome::Down => (Tone::Bad, "stays down".to_owned()),
         ResourceOutcome::Unknown => (Tone::Dim, "unknown".to_owned()),
     }
@@ -277,7 +278,7 @@ fn put_answer(session: &Session, answer: &Answer, page: &mut PageBuilder) {
 
 /// A reason with its sign, and its fix below.
 pub(crate) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBuilder) {
-    let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
+    let (tone, sign) = if reason.level == Verdict::Healthy { (Tone::Dim, "·") } else { sign(reason.level) };
     let space = " ".repeat(indent);
     page.hanging(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.description.as_str()));
     if let Some(fix) = reason.helps.as_deref().filter(|fix| !fix.is_empty()) {
@@ -287,12 +288,12 @@ pub(crate) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBu
 
 /// Whether a node is safe to reboot, with the expected downtime, from the last move: `yes; web down about 7 s`.
 pub(crate) fn reboot_verdict(session: &Session, answer: &Answer, claim: &Claim) -> String {
-    let mut text = if answer.outlook == Outlook::Fine {
+    let mut text = if answer.outlook == Verdict::Healthy {
         claim.statement(ClaimWord::Yes)
     } else {
         answer.outlook.safe().to_owned()
     };
-    if answer.outlook <= Outlook::Degraded {
+    if answer.outlook <= Verdict::Degraded {
         for (id, parts) in interrupted(answer, session.situation()) {
             let downtime = session.last_downtime(&parts);
             let duration = downtime.map_or_else(|| "during the move".to_owned(), Downtime::about);

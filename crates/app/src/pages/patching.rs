@@ -351,7 +351,7 @@ pub fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mu
 }
 
 pub fn headline(patching: &Patching) -> String {
-    let outage = patching.outage.as_ref().map(|outage| format!("{outage}; ")).unwrap_or_default();
+    let outage = patching.outage.as_ref().map_or_default(|outage| format!("{outage}; "));
     match &patching.phase {
         PatchPhase::Stopped(Surprise { cause, .. }) => match &patching.stopped_at {
             Some((node, step)) => format!("stopped at {node} ({}): {outage}{cause}", step.word()),

@@ -6,13 +6,14 @@ use super::explanation::{put_all, rendered};
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::forecast::why::cause::{Cause, Reason};
 use crate::model::claim::ClaimWord;
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::explanation::{ExplanationEntry, ExplanationScope};
 use crate::model::cluster::headline::headline;
 use crate::model::cluster::headline::verdict_word;
 use crate::model::cluster::open_incident::{PastFailure, PastIncident};
 use crate::model::reports::errors::NodeError;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, Role, Rule, Takeover, Verdict};
+use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, Role, Rule, Takeover};
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
@@ -89,7 +90,7 @@ fn incidents_page(scope: &ExplanationScope, context: &PageContext<'_>, width: us
     let mut page = PageBuilder::with_layout(width, layout);
     let node = if let ExplanationScope::Node(node) = scope { Some(node) } else { None };
     if put_all(context, scope, &mut page).is_empty() {
-        let place = node.map(|node| format!(" on {node}")).unwrap_or_default();
+        let place = node.map_or_default(|node| format!(" on {node}"));
         let state = format!("{}: {}", verdict_word(context.cluster), headline(context.cluster, context.now));
         if context.cluster.verdict() != Verdict::Unknown {
             page.put(Line::plain(format!("No finding needs an action{place}.")));
@@ -166,7 +167,7 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
     }
     for failure in shown {
         // The page has begun with these.
-        let first = cluster.open_incident(context.now).map(PastIncident::first_failures).unwrap_or_default();
+        let first = cluster.open_incident(context.now).map_or_default(PastIncident::first_failures);
         let is_same = |past: &PastFailure| past.failure.key() == failure.key() && past.failure.task == failure.task;
         let is_first = first.iter().any(is_same);
         let is_described = is_first || ends.iter().any(|end| end.failure().map(Failure::key) == Some(failure.key()));

@@ -66,7 +66,7 @@ impl SessionContext {
 
     /// The name of the cluster: as the user gave it, else `cluster-name`; empty if there is none.
     pub(crate) fn name(&self) -> String {
-        self.title.as_ref().or_else(|| self.cluster.name()).map(ToString::to_string).unwrap_or_default()
+        self.title.as_ref().or_else(|| self.cluster.name()).map_or_default(ToString::to_string)
     }
 
     /// The nodes that Pacemaker reports.

@@ -154,6 +154,7 @@ impl Feeds {
                 kind: ConnectionErrorKind::OtherCluster,
                 cause,
                 hint: Text::new("name the nodes of one cluster only, or define each cluster in clusters.toml"),
+                obstacle: None,
             };
             context.cluster.observe_condition(WatchCondition::Dismissed(
                 key.clone(),

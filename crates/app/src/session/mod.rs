@@ -15,7 +15,7 @@
 //! A screen states what it shows (`WantedAnswers`), and gets `SessionNews`. Other parts ask with `want_cib` and `want_agent`, and find the
 //! answer in the model.
 
-pub(crate) mod actions;
+pub mod actions;
 mod budget;
 pub(crate) mod client;
 pub(crate) mod context;
@@ -35,7 +35,7 @@ pub mod undo_list;
 mod update;
 
 use actions::Actions;
-pub use actions::{Audit, DurationRecord};
+pub use actions::audit::{Audit, DurationRecord};
 pub use client::WantedClient;
 use effect::CommandLine;
 pub use event::ClusterEvent;

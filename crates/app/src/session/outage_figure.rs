@@ -44,7 +44,7 @@ fn downtime(service: &ServiceOutage, now: Stamp) -> Downtime {
 /// `end`: `None` while it runs.
 fn phases(outage: &OutageTimeline, end: Option<Stamp>, length: Downtime) -> Vec<PhaseLength> {
     let total = end.and(length.as_shown());
-    total.map(|total| stored_phase_lengths(&outage.stored_phases(end), total)).unwrap_or_default()
+    total.map_or_default(|total| stored_phase_lengths(&outage.stored_phases(end), total))
 }
 
 impl OutageFigure {
@@ -118,7 +118,7 @@ impl Session {
             service: record.service.as_deref().map_or("service", |part| self.service_name(part)).to_owned(),
             is_of_client: false,
             is_running: record.still_down,
-            phases: total.map(|total| stored_phase_lengths(&record.phases, total)).unwrap_or_default(),
+            phases: total.map_or_default(|total| stored_phase_lengths(&record.phases, total)),
         })
     }
 

@@ -2,8 +2,9 @@
 
 use core::cmp::Ordering;
 
+use crate::model::claim::Verdict;
 use crate::model::cluster::headline::headline;
-use crate::model::{Cluster, ConnectionErrorKind, Contact, Takeover, Text, Verdict, WatchCondition};
+use crate::model::{Cluster, ConnectionErrorKind, Contact, Takeover, Text, WatchCondition};
 use crate::session::Session;
 use crate::text::{Tone, labels};
 use crate::wire::Stamp;
@@ -95,7 +96,7 @@ impl ClusterSummary {
     }
 
     pub fn worst_first(&self, other: &Self) -> Ordering {
-        (self.verdict.rank(), &self.name).cmp(&(other.verdict.rank(), &other.name))
+        other.verdict.cmp(&self.verdict).then_with(|| self.name.cmp(&other.name))
     }
 
     /// Its row in the list.

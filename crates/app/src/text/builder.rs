@@ -34,6 +34,11 @@ impl Line {
         self.0.iter().map(|(_, text)| columns(text)).sum()
     }
 
+    /// Whether it is a row with a label.
+    pub fn has_label(&self) -> bool {
+        matches!(self.0.first(), Some((Tone::Label, _)))
+    }
+
     /// Its text without tones.
     pub fn text(&self) -> String {
         self.0.iter().map(|(_, text)| text.as_str()).collect()

@@ -45,29 +45,57 @@ pub fn note(copy: &DataCopy) -> String {
     copy.cause.iter().map(ToString::to_string).chain(veto).collect::<Vec<_>>().join("; ")
 }
 
+/// How the copies of a database do together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CopiesState {
+    Sound,
+    NotChecked,
+    Degraded,
+    Critical,
+}
+
+impl CopiesState {
+    pub fn of(set: &CopySet) -> Self {
+        judged(set).0
+    }
+}
+
 pub fn summary(set: &CopySet) -> (Tone, String) {
+    let (state, text) = judged(set);
+    let tone = match state {
+        CopiesState::Sound => Tone::Good,
+        CopiesState::NotChecked => Tone::Dim,
+        CopiesState::Degraded => Tone::Warn,
+        CopiesState::Critical => Tone::Bad,
+    };
+    (tone, text)
+}
+
+fn judged(set: &CopySet) -> (CopiesState, String) {
     let is_shared = set.profile.election == Election::All;
     let others = set.copies.iter().filter(|copy| is_shared || copy.state != CopyState::Current);
     let all = others.clone().count();
     let in_state = |state: CopyState| others.clone().filter(|copy| copy.state == state).count();
     let (bad, stopped) =
         (set.bad_copies().count(), others.clone().filter(|copy| copy.role == CopyRole::Stopped).count());
-    let noun = if is_shared { "member" } else { "standby" };
+    let noun = if is_shared { "member" } else { "replica" };
     let some = |number: usize| if all == 1 { noun.to_owned() } else { format!("{number} of {all} {noun}s") };
     match in_state(CopyState::Unapplied) {
-        _ if set.primary().is_none() => (Tone::Warn, "no primary".to_owned()),
-        _ if set.stall.is_some() => (Tone::Bad, "commits hang".to_owned()),
-        _ if set.copies.len() == 1 => (Tone::Warn, "no other copy runs".to_owned()),
-        _ if bad > 0 => (Tone::Warn, format!("{} not replicating", some(bad))),
-        _ if stopped > 0 => (Tone::Warn, format!("{} stopped", some(stopped))),
-        _ if is_shared && in_state(CopyState::Current) == all => (Tone::Good, "all copies current".to_owned()),
-        _ if all > 0 && in_state(CopyState::Follows) == all => (Tone::Good, format!("{} replicating", some(all))),
-        0 => (Tone::Dim, "not checked".to_owned()),
-        unapplied => (Tone::Warn, format!("{} not replaying", some(unapplied))),
+        _ if set.primary().is_none() => (CopiesState::Degraded, "no primary".to_owned()),
+        _ if set.stall.is_some() => (CopiesState::Critical, "commits hang".to_owned()),
+        _ if set.copies.len() == 1 => (CopiesState::Degraded, "no other copy runs".to_owned()),
+        _ if bad > 0 => (CopiesState::Degraded, format!("{} not replicating", some(bad))),
+        _ if stopped > 0 => (CopiesState::Degraded, format!("{} stopped", some(stopped))),
+        _ if is_shared && in_state(CopyState::Current) == all => (CopiesState::Sound, "all copies current".to_owned()),
+        _ if all > 0 && in_state(CopyState::Follows) == all => {
+            (CopiesState::Sound, format!("{} replicating", some(all)))
+        }
+        0 => (CopiesState::NotChecked, "not checked".to_owned()),
+        unapplied => (CopiesState::Degraded, format!("{} not replaying", some(unapplied))),
     }
 }
 
-/// `pgsqld  2 of 2 standbys replicating`.
+/// `pgsqld  2 of 2 replicas replicating`.
 pub fn head(set: &CopySet) -> Line {
     let (tone, text) = summary(set);
     Line::of(Tone::Title, set.name.as_str()).and(tone, format!("  {text}"))

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use super::Tone;
 use super::clock::{span, time};
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::Severity;
 use crate::model::tools::logs::LogLevel;
 use crate::model::units::format_seconds;
 use crate::model::{
     ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection, NodeName,
-    NodeState, ReplicaSet, Replication, Role, Score, Verdict, View, VolumeCopy,
+    NodeState, ReplicaSet, Replication, Role, Score, View, VolumeCopy,
 };
 use crate::wire::Stamp;
 

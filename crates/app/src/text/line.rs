@@ -13,6 +13,8 @@ pub enum Tone {
     Title,
     /// A key to press.
     Key,
+    /// The label of a row, beside which its text wraps.
+    Label,
     /// OK.
     Good,
     /// Warning.

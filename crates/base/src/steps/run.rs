@@ -379,7 +379,7 @@ impl<J: Clone> Run<J> {
     fn job_ended(&mut self, at: usize, end: &JobResult<'_>, checks: &mut impl Checks<J>) {
         match end.exit {
             Exit::Code(0) => self.took_effect(at, checks),
-            Exit::NotStarted(why) => self.not_started(at, why, checks),
+            Exit::NotStarted(why) => self.not_started(at, &why.to_string(), checks),
             Exit::Code(code) => {
                 if let Some(message) = checks.refused(at, *code) {
                     self.mark_undone(at);

@@ -4,6 +4,7 @@
 
 mod argv;
 mod checksum;
+mod error;
 mod host;
 mod stamp;
 mod stepwise;
@@ -15,22 +16,11 @@ use std::sync::Arc;
 pub use argv::Argv;
 pub use argv::shell_word;
 pub use checksum::sha256_hex;
+pub use error::{TransportError, UNKNOWN_HOST_KEY};
 pub use host::without_domain;
 pub use stamp::{Stamp, civil};
 pub use stepwise::Stepwise;
 pub use sudo::SudoRefusal;
-
-/// The cause of a refusal that only the user can end.
-pub const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
-
-/// A part of what ssh says of a host that it does not know yet.
-pub const UNKNOWN_HOST_KEY: &str = "host key is known for";
-
-/// The cause of a failure on a shared connection that is full.
-pub const NO_FREE_SESSION: &str = "too few free sessions on the ssh connection (MaxSessions of sshd)";
-
-/// The start of the text of [`Exit::NotStarted`].
-pub const NOT_STARTED: &str = "not started: ";
 
 /// The address of a node: the host as given by the user, `clusters.toml` or the cluster's node list.
 ///
@@ -85,7 +75,7 @@ pub enum Exit {
     /// The program was killed or the connection was lost; over ssh the two look the same.
     Lost,
     /// The program was not started, with the reason.
-    NotStarted(String),
+    NotStarted(TransportError),
     /// The program exceeded its timeout.
     TimedOut,
     /// hatui cancelled the run.
@@ -104,7 +94,7 @@ impl fmt::Display for Exit {
         match self {
             Self::Code(code) => write!(f, "exit {code}"),
             Self::Lost => f.write_str("killed or connection lost"),
-            Self::NotStarted(why) => write!(f, "{NOT_STARTED}{why}"),
+            Self::NotStarted(why) => write!(f, "not started: {why}"),
             Self::TimedOut => f.write_str("timed out"),
             Self::Cancelled => f.write_str("cancelled"),
         }

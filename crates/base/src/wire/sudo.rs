@@ -20,12 +20,10 @@ impl SudoRefusal {
     const ALL: [Self; 6] =
         [Self::Password, Self::SecondPrompt, Self::Terminal, Self::NoRule, Self::NotInstalled, Self::NoExec];
 
-    /// Finds a refusal in the error output of a command, or in the text of [`Self::cause`].
+    /// Finds a refusal in the error output of a command.
     pub fn of(message: &str) -> Option<Self> {
         let lowercase = message.to_ascii_lowercase();
-        Self::ALL.into_iter().find(|refusal| {
-            message == refusal.cause() || refusal.messages().iter().any(|part| lowercase.contains(part))
-        })
+        Self::ALL.into_iter().find(|refusal| refusal.messages().iter().any(|part| lowercase.contains(part)))
     }
 
     /// The cause of the error for a node whose sudo refuses so.
@@ -68,10 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_refusal_is_found_in_its_cause_and_in_the_words_of_sudo() {
-        for refusal in SudoRefusal::ALL {
-            assert_eq!(SudoRefusal::of(refusal.cause()), Some(refusal));
-        }
+    fn each_refusal_is_found_in_the_words_of_sudo() {
         assert_eq!(SudoRefusal::of("sudo: sorry, you must have a tty to run sudo"), Some(SudoRefusal::Terminal));
         assert_eq!(SudoRefusal::of("ops is not allowed to run sudo on a."), Some(SudoRefusal::NoRule));
         assert_eq!(SudoRefusal::of("sudo: unable to resolve host a: Name or service not known"), None);

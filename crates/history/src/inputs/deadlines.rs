@@ -35,7 +35,7 @@ pub(super) fn follow(
         }
         since = at;
     }
-    next.map(|at| passed(input, since, at)).unwrap_or_default()
+    next.map_or_default(|at| passed(input, since, at))
 }
 
 /// The second that the clock of the input's node showed at a time after the input.

@@ -104,7 +104,7 @@ impl InputReader {
             (_, after) => after.into_iter().map(CibChange::Added).collect(),
         };
         let calls = operations::new_calls(&in_status, &new.source, &mut self.seen_calls);
-        let expired = old.map(|old| deadlines::follow(old, new.at, &calls, runs)).unwrap_or_default();
+        let expired = old.map_or_default(|old| deadlines::follow(old, new.at, &calls, runs));
         let mut differences = self.read_configuration(old, &new);
         differences.extend(self.read_membership(old, &new));
         self.occurrences.extend(calls.iter().chain(&differences).cloned());

@@ -131,7 +131,7 @@ impl LogReader<'_> {
             Meaning::Warning(warning) if warning.program == daemon && warning.is_error => Some(warning.text),
             _ => None,
         });
-        errors.last().map(|error| format!(", after the error: {}", public_message(error))).unwrap_or_default()
+        errors.last().map_or_default(|error| format!(", after the error: {}", public_message(error)))
     }
 }
 

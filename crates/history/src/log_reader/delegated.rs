@@ -141,7 +141,7 @@ impl<'a> LogReader<'a> {
         is_wanted: impl Fn(&DelegatedCall<'a>) -> bool,
     ) -> Vec<DelegatedCall<'a>> {
         let calls = self.delegated.pending.get_mut(&primitive(resource));
-        calls.map(|calls| calls.extract_if(.., |call| is_wanted(call)).collect()).unwrap_or_default()
+        calls.map_or_default(|calls| calls.extract_if(.., |call| is_wanted(call)).collect())
     }
 
     fn add_delegated(&mut self, call: &DelegatedCall<'_>, result: CallResult) {

@@ -58,7 +58,7 @@ impl<'a> LogReader<'a> {
                 attribute_change(node, name, to.map(|value| shown_value(name, value)).as_deref())?
             }
             Meaning::Aborted { trigger: AbortTrigger::Configuration, change, .. } => {
-                let detail = change.map(|change| format!(": {}", public_change(change))).unwrap_or_default();
+                let detail = change.map_or_default(|change| format!(": {}", public_change(change)));
                 let is_own = detail.contains("last-lrm-refresh")
                     || detail.split([' ', '.', '\'']).any(|id| LeftoverKind::of(id) == Some(LeftoverKind::DrbdHandler));
                 let change = InputChange::of_configuration(format!("the configuration changed{detail}"));

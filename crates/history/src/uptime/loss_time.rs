@@ -90,7 +90,7 @@ fn is_off_unnoticed(timeline: &Timeline, node: &NodeName, range: TimeRange) -> b
 
 /// No one has seen the node go down. It has run until the pause in its log.
 fn unnoticed_end(timeline: &Timeline, node: &NodeName, range: TimeRange) -> LikelyTime {
-    let lines = timeline.logged.get(node).map(Vec::as_slice).unwrap_or_default();
+    let lines = timeline.logged.get(node).map_or_default(Vec::as_slice);
     let last_line = longest_pause(lines, range).map_or(range.earliest, |pause| pause.from.max(range.earliest));
     let mut end = LikelyTime::middle(TimeRange::between(last_line, range.latest));
     if end.likeliest < range.latest {

@@ -58,7 +58,7 @@ pub use cluster::reducer::Cluster;
 pub use cluster::reducer::inputs::{QueryAnswer, WatchCondition};
 pub use reports::access::access_fix;
 pub use reports::cluster_identity::cluster_mismatch;
-pub use reports::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness};
+pub use reports::connection::{AccessObstacle, ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness};
 pub(crate) use reports::connection::{OUTPUT_CUT, PERMIT};
 pub use reports::facts::{Fact, FactKey, PerNodeView, per_node};
 pub use reports::view::{Stamped, View};
@@ -91,12 +91,16 @@ pub use tools::pacemaker::status::{
 };
 pub(crate) use values::bounds;
 pub use values::ids::{CibVersion, Count, DrbdName, NodeId, NodeName, ResourceId, RingId};
+pub use values::progress::Progress;
 pub use values::text::Text;
 pub use values::units;
 
 pub use cluster::attention::Attention;
 pub use cluster::fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
-pub use cluster::findings::{Evidence, Finding, FindingGroup, FindingKey, GroupRelation, Rule, Topic, Verdict};
+pub use cluster::findings::finding::{Evidence, Finding, FindingKey};
+pub use cluster::findings::outline::{FindingGroup, GroupRelation};
+pub use cluster::findings::rules::Rule;
+pub use cluster::findings::topic::Topic;
 pub use cluster::obstacles::StartObstacle;
 pub(crate) use cluster::readiness::ConfiguredTimes;
 pub use cluster::readiness::{

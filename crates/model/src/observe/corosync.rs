@@ -11,7 +11,7 @@ use crate::model::{
 };
 
 /// The quorum status of `corosync-quorumtool -s`.
-pub(super) fn quorum(status: &quorumtool::Status) -> QuorumStatus {
+pub(super) fn quorum(status: &quorumtool::Status, without_qdevice: Vec<NodeId>) -> QuorumStatus {
     let votes = status.votes.as_ref();
     QuorumStatus {
         local: Some(NodeId(status.node)),
@@ -29,6 +29,7 @@ pub(super) fn quorum(status: &quorumtool::Status) -> QuorumStatus {
             .map(|member| Voter { id: NodeId(member.node), votes: member.votes, name: NodeName::new(&member.name) })
             .collect(),
         qdevice_votes: status.qdevice,
+        without_qdevice,
     }
 }
 

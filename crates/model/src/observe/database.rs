@@ -27,7 +27,7 @@ const CLUSTER_STATE: &str = "Database cluster state";
 /// Its values for a primary that runs, or has crashed.
 const OPEN_PRIMARY: [&str; 3] = ["in production", "in crash recovery", "shutting down"];
 
-/// `wanted`: the position of the primary, which a standby gets a moment to reach.
+/// `wanted`: the position of the primary, which a replica gets a moment to reach.
 pub fn argv(question: Vec<String>, wanted: u64) -> Argv {
     let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-database"]);
     shell.arg(wanted.to_string()).args(question).with_payload(concat!("shift\n", include_str!("database.sh")))
@@ -66,7 +66,7 @@ pub fn read_control(stdout: &[u8]) -> Result<ControlData, Text> {
     let state = state.filter(|_| value("WARNING").is_none()).ok_or("no valid answer from pg_controldata")?;
     Ok(ControlData {
         is_open_primary: OPEN_PRIMARY.contains(&state),
-        is_open_standby: state == "in archive recovery",
+        is_open_replica: state == "in archive recovery",
         is_running: value("running") == Some("yes"),
         timeline,
         is_locked: value("locked") == Some("yes"),
@@ -102,7 +102,7 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
         own.is_resyncing = value("master_sync_in_progress") == Some("1");
         own.history = value("master_replid").map(Text::new);
         // Redis names no replica, but counts them.
-        own.standbys = (value("connected_slaves") == Some("0")).then(BTreeMap::new);
+        own.replicas = (value("connected_slaves") == Some("0")).then(BTreeMap::new);
         own.needed = value("needed").unwrap_or("0").parse().ok();
         own.saves = value("saves").map(|saves| saves == "yes");
         own.present = value("min_slaves_good_slaves").unwrap_or("0").parse().ok()?;
@@ -120,22 +120,22 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
     own.awaits_replay = value("synchronous_commit") == Some("remote_apply");
     let needed = match value("synchronous_commit") {
         None | Some("off" | "local") => 0,
-        Some(_) => needed_standbys(value("awaited").unwrap_or_default()),
+        Some(_) => needed_replicas(value("awaited").unwrap_or_default()),
     };
-    let (standbys, present) = standbys(values("sender"), needed);
+    let (replicas, present) = replicas(values("sender"), needed);
     let needed = (own.is_primary || value("synchronous_commit").is_some()).then_some(needed);
-    Some(InstanceAnswer::Running(RunningInstance { standbys: Some(standbys), needed, present, ..own }))
+    Some(InstanceAnswer::Running(RunningInstance { replicas: Some(replicas), needed, present, ..own }))
 }
 
 /// The number in `synchronous_standby_names`: `ANY 2 (a, b)`, `2 (a, b)`; a plain list needs one.
-fn needed_standbys(names: &str) -> usize {
+fn needed_replicas(names: &str) -> usize {
     let number = names.split_once('(').and_then(|(head, _)| head.split_whitespace().last()?.parse().ok());
     number.unwrap_or(usize::from(!names.is_empty()))
 }
 
-/// The rows of `pg_stat_replication`: state, `sync_state` and name. A base backup is no standby. Also returns how many confirm commits,
+/// The rows of `pg_stat_replication`: state, `sync_state` and name. A base backup is no replica. Also returns how many confirm commits,
 /// because several can have one name.
-fn standbys<'a>(rows: impl Iterator<Item = &'a str>, needed: usize) -> (BTreeMap<String, CommitWait>, usize) {
+fn replicas<'a>(rows: impl Iterator<Item = &'a str>, needed: usize) -> (BTreeMap<String, CommitWait>, usize) {
     let fields = rows.filter_map(|row| <[&str; 3]>::try_from(row.splitn(3, ' ').collect::<Vec<_>>()).ok());
     let senders: Vec<[&str; 3]> = fields.filter(|[state, ..]| matches!(*state, "streaming" | "catchup")).collect();
     let voters = senders.iter().filter(|[_, mode, _]| *mode != "async").count();
@@ -160,7 +160,7 @@ mod tests {
     fn waits(commit: &str, senders: &str) -> Vec<CommitWait> {
         let answer =
             answer(0, &format!("role:master\nposition:7\nsynchronous_commit:{commit}\nawaited:*\n{senders}"), "");
-        answer.as_primary().unwrap().standbys.clone().unwrap().into_values().collect()
+        answer.as_primary().unwrap().replicas.clone().unwrap().into_values().collect()
     }
 
     #[test]
@@ -173,9 +173,9 @@ mod tests {
     }
 
     #[test]
-    fn number_of_needed_standbys_is_read_from_each_form() {
+    fn number_of_needed_replicas_is_read_from_each_form() {
         let forms = ["", "*", "a, b", "2 (a, b)", "ANY 2 (*)", "first 3(a,b,c)", "\"odd(name\""];
-        assert_eq!(forms.map(needed_standbys), [0, 1, 1, 2, 2, 3, 1]);
+        assert_eq!(forms.map(needed_replicas), [0, 1, 1, 2, 2, 3, 1]);
     }
 
     #[test]
@@ -189,7 +189,7 @@ mod tests {
             read(promoted),
             Some(ControlData {
                 is_open_primary: true,
-                is_open_standby: false,
+                is_open_replica: false,
                 is_running: false,
                 timeline: Some(3),
                 is_locked: false
@@ -197,7 +197,7 @@ mod tests {
         );
         let backup = ControlData {
             is_open_primary: false,
-            is_open_standby: false,
+            is_open_replica: false,
             is_running: false,
             timeline: None,
             is_locked: true,

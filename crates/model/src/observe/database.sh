@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Asks one instance of a database about its replication, as the database's user, over its local socket. It only reads.
-# Arguments: WANTED KIND USER PROGRAM, and those of the kind. A standby gets two seconds to reach the position WANTED.
+# Arguments: WANTED KIND USER PROGRAM, and those of the kind. A replica gets two seconds to reach the position WANTED.
 # Prints lines KEY:VALUE. Exit code 77: the rights are missing, or the login was refused.
 wanted=$1 kind=$2 user=$3 program=$4
 shift 4

@@ -12,9 +12,10 @@ use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::reports::answers::{self, AnsweredQuery};
 use crate::model::reports::machine::MachineUpdate;
 use crate::model::reports::observation::{DrbdMode, Identity, KernelMismatch, Observation, Observed, TotemTimers};
-use crate::model::reports::values::ToolValue;
+use crate::model::tools::cib::CibElement;
 use crate::model::{
-    CibVersion, ConnectionError, ConnectionErrorKind, DrbdStatus, Feed, LastCib, NodeId, NodeName, Text,
+    CibVersion, ConnectionError, ConnectionErrorKind, DrbdStatus, Feed, LastCib, NodeId, NodeName, PacemakerStatus,
+    Text,
 };
 use crate::secrets::{cleaned_status, errors_without_secrets, redact};
 use crate::wire::{NodeKey, Stamp};
@@ -56,8 +57,6 @@ pub struct FeedDecoder {
     /// Whether the limits for DRBD resources were exceeded.
     over_limit: bool,
     line_values: LineValues,
-    /// The values that were passed on last.
-    values: Vec<ToolValue>,
     positions: LinkPositions,
     local: Option<NodeId>,
     /// The last lines of `events2`, for the raw view.
@@ -99,7 +98,6 @@ impl FeedDecoder {
             dumping: true,
             over_limit: false,
             line_values: LineValues::default(),
-            values: Vec::new(),
             positions: LinkPositions::default(),
             local: None,
             lines: Vec::new(),
@@ -166,7 +164,6 @@ impl FeedDecoder {
         };
         match frame.kind.as_str() {
             "hello" => {
-                self.values.clear();
                 let identity = Identity {
                     host: text("host", ""),
                     name: frame.text("node").filter(|name| !name.is_empty()).map(NodeName::new),
@@ -208,12 +205,7 @@ impl FeedDecoder {
                 // This comes before the parser, whose errors quote the document.
                 let payload = &cleaned_status(payload);
                 emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
-                if let Some(tickets) = super::tickets::states(payload).filter(|_| code == Some(0)) {
-                    emit(self.observation(Observed::Tickets(tickets), at));
-                }
-                for fact in self.document(payload, code, frame.number("recorded").is_some()) {
-                    emit(self.observation(fact, at));
-                }
+                emit(self.observation(self.document(payload, code, frame.number("recorded").is_some()), at));
             }
             // A failed tool without output: the frame `fail` has the reason.
             "cib" | "constraints" | "options" | "attributes" if payload.trim_ascii().is_empty() => {}
@@ -270,10 +262,7 @@ impl FeedDecoder {
             }
             "constraints" => {
                 let document = sections::read(payload)?;
-                vec![
-                    Observed::Locations(sections::locations(document.root())),
-                    Observed::Relations(dependencies::relations(document.root())),
-                ]
+                vec![constraints(document.root())]
             }
             "options" => vec![Observed::Options(sections::cluster_options(sections::read(payload)?.root()))],
             "attributes" => vec![Observed::NodeAttributes(sections::node_attributes(sections::read(payload)?.root()))],
@@ -282,8 +271,7 @@ impl FeedDecoder {
                 let configuration = document.configuration();
                 let mut facts = self.facts("cib", payload)?;
                 facts.extend([
-                    Observed::Locations(sections::locations(configuration)),
-                    Observed::Relations(dependencies::relations(configuration)),
+                    constraints(configuration),
                     Observed::Options(sections::cluster_options(configuration)),
                     Observed::NodeAttributes(sections::node_attributes(configuration)),
                     Observed::Answered(AnsweredQuery::Sections, core::time::Duration::ZERO),
@@ -294,9 +282,11 @@ impl FeedDecoder {
                 let status = quorumtool::status(payload)?;
                 self.local = Some(NodeId(status.node));
                 let links = self.positions.take_members(&status);
-                let without_qdevice = quorumtool::members_without_qdevice(payload).into_iter().map(NodeId);
-                let without_qdevice = status.qdevice.map(|_| Observed::WithoutQdevice(without_qdevice.collect()));
-                [Observed::Quorum(corosync::quorum(&status))].into_iter().chain(without_qdevice).chain(links).collect()
+                let mut without_qdevice = Vec::new();
+                if status.qdevice.is_some() {
+                    without_qdevice.extend(quorumtool::members_without_qdevice(payload).into_iter().map(NodeId));
+                }
+                [Observed::Quorum(corosync::quorum(&status, without_qdevice))].into_iter().chain(links).collect()
             }
             "links" => self.positions.take_links(cfgtool::status(payload)?),
             "reach" => vec![Observed::Reach(corosync::reach(&cfgtool::neighbours(payload)?))],
@@ -368,26 +358,26 @@ impl FeedDecoder {
     }
 
     /// A recorded status is shown also without a DC and an active node, because no later one will follow.
-    fn document(&mut self, payload: &[u8], code: Option<i64>, is_recorded: bool) -> Vec<Observed> {
+    fn document(&self, payload: &[u8], code: Option<i64>, is_recorded: bool) -> Observed {
         let document = match crm_mon::parse(payload) {
             Ok(document) => document,
             // A tool without standard output has failed. The frame `fail` has its error output.
             Err(_) if payload.trim_ascii().is_empty() => {
-                return vec![Observed::NoPacemaker(tool_error("crm_mon", code, b""))];
+                return Observed::NoPacemaker(tool_error("crm_mon", code, b""));
             }
-            Err(error) => return vec![Observed::Unreadable(self.feed, Text::from(error.to_string()))],
+            Err(error) => return Observed::Unreadable(self.feed, Text::from(error.to_string())),
         };
         if let Some(status) = document.cluster() {
-            let running = Observed::RunningOperations(pacemaker::running_operations(status));
-            let stops = Observed::TemporaryStops(pacemaker::temporary_stops(status));
-            let values = self.changed_values(values::crm_mon::values(status, document.poor_connectivity()));
-            let status = pacemaker::status(status);
-            let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
+            let status = PacemakerStatus {
+                unlisted_resources: document.unlisted_resources(),
+                tickets: super::tickets::states(payload).filter(|_| code == Some(0)),
+                values: values::crm_mon::values(status, document.poor_connectivity()),
+                ..pacemaker::status(status)
+            };
+            return match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };
-            let unlisted = Observed::UnlistedResources(document.unlisted_resources());
-            return values.into_iter().chain([running, stops, unlisted, observed]).collect();
         }
         let status = document.status.as_ref();
         let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
@@ -403,7 +393,7 @@ impl FeedDecoder {
             };
             failure = ConnectionError { kind: ConnectionErrorKind::Failed, hint: Text::new(hint), ..failure };
         }
-        vec![Observed::NoPacemaker(failure)]
+        Observed::NoPacemaker(failure)
     }
 
     /// A dump replaces everything, so that old facts do not survive a lost stream.
@@ -412,19 +402,12 @@ impl FeedDecoder {
         (self.drbd, self.line_values) = Default::default();
     }
 
-    fn changed_values(&mut self, values: Vec<ToolValue>) -> Option<Observed> {
-        (values != self.values).then(|| {
-            self.values.clone_from(&values);
-            Observed::Values(self.feed, values)
-        })
-    }
-
-    /// The values come first, so that no verdict is made on the status alone.
     fn emit_drbd(&mut self, at: Stamp, emit: &mut impl FnMut(Decoded)) {
-        let values = self.changed_values(self.line_values.with_those_of(&self.drbd));
-        for observed in values.into_iter().chain([Observed::Drbd(Arc::clone(&self.drbd))]) {
-            emit(self.observation(observed, at));
+        let values = self.line_values.with_those_of(&self.drbd);
+        if values != self.drbd.values {
+            Arc::make_mut(&mut self.drbd).values = values;
         }
+        emit(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
     }
 
     fn end_dump(&mut self, at: Stamp, emit: &mut impl FnMut(Decoded)) {
@@ -500,6 +483,10 @@ impl FeedDecoder {
     }
 }
 
+fn constraints(section: CibElement<'_>) -> Observed {
+    Observed::Constraints { locations: sections::locations(section), relations: dependencies::relations(section) }
+}
+
 /// The CIB in a frame `stopped`; `None`: the node has none that the user may read.
 fn last_cib(frame: &Frame) -> Option<LastCib> {
     let version = CibVersion {
@@ -548,8 +535,8 @@ fn units(payload: &[u8]) -> Vec<Observed> {
     };
     let mut facts = Vec::new();
     if let Some(token) = longest("token ") {
-        let timers = TotemTimers { consensus: longest("consensus "), ping_timeout: longest("ping-timeout ") };
-        facts.extend([Observed::Token(token), Observed::Timers(timers)]);
+        let timers = TotemTimers { token, consensus: longest("consensus "), ping_timeout: longest("ping-timeout ") };
+        facts.push(Observed::Timers(timers));
     }
     facts.extend(output_of("systemctl ").map(|word| Observed::DrbdService(Text::new(word))));
     let addresses = cmap::node_addresses(&text);

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use hatui_parsers::events2::{Connection, Event, Object, PeerDevice, Resource};
 use hatui_parsers::proc_drbd;
 
+use crate::model::Progress;
 use crate::model::{DrbdName, DrbdResource, DrbdStatus, DrbdVolume, NodeName, Peer, PeerVolume, Text};
 
 /// Why something is suspended: `no`, or reasons separated by commas.
@@ -76,7 +77,7 @@ pub(super) fn apply(status: &mut DrbdStatus, event: &Event<'_>) -> bool {
         }
         Object::Helper(_) | Object::Other(_) => return true,
     };
-    status.update(DrbdStatus { resources: BTreeMap::from([(DrbdName::new(name), update)]) })
+    status.update(DrbdStatus { resources: BTreeMap::from([(DrbdName::new(name), update)]), values: Vec::new() })
 }
 
 /// Removes what was destroyed, with its parts.
@@ -115,7 +116,7 @@ fn peer_volume(device: &PeerDevice<'_>) -> PeerVolume {
         disk: device.peer_disk.map(Into::into),
         client: device.peer_client,
         resync_suspended: device.resync_suspended.map(reasons),
-        done: device.done,
+        done: device.done.map(Progress::from_hundredths),
         out_of_sync_kib: device.out_of_sync,
         rate_kib_s: device.dbdt1.map(|hundredths_of_mib| hundredths_of_mib.saturating_mul(1024) / 100),
         eta_s: device.eta,
@@ -135,7 +136,7 @@ pub(super) fn progress(devices: &[proc_drbd::Device], status: &DrbdStatus) -> Dr
         ..DrbdVolume::default()
     };
     let peer_volume = |device: &proc_drbd::Device| PeerVolume {
-        done: device.progress.map(|progress| progress.done),
+        done: device.progress.map(|progress| Progress::from_hundredths(progress.done)),
         rate_kib_s: device.progress.and_then(|progress| progress.speed),
         eta_s: device.progress.and_then(|progress| progress.finish_seconds),
         out_of_sync_kib: device.out_of_sync,
@@ -156,7 +157,7 @@ pub(super) fn progress(devices: &[proc_drbd::Device], status: &DrbdStatus) -> Dr
         let peers = known.peers.keys().map(|&id| (id, peer.clone())).collect();
         (name.clone(), DrbdResource { volumes, peers, ..DrbdResource::default() })
     };
-    DrbdStatus { resources: status.resources.iter().map(resource).collect() }
+    DrbdStatus { resources: status.resources.iter().map(resource).collect(), values: Vec::new() }
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@
 use serde::Deserialize;
 
 use super::drbd;
+use crate::model::Progress;
 use crate::model::{DrbdName, DrbdResource, DrbdStatus, DrbdVolume, Peer, PeerVolume, Text};
 
 /// The value for an unknown time left.
@@ -102,7 +103,7 @@ pub(super) fn status(text: &[u8]) -> Result<DrbdStatus, serde_json::Error> {
         };
         (DrbdName::new(&parsed.name), converted)
     };
-    Ok(DrbdStatus { resources: resources.iter().map(resource).collect() })
+    Ok(DrbdStatus { resources: resources.iter().map(resource).collect(), values: Vec::new() })
 }
 
 fn suspended(resource: &JsonResource) -> Option<Vec<Text>> {
@@ -148,7 +149,7 @@ fn peer_volume(device: &JsonPeerDevice) -> PeerVolume {
         disk: device.peer_disk_state.as_deref().map(Into::into),
         client: device.peer_client,
         resync_suspended: device.resync_suspended.as_deref().map(drbd::reasons),
-        done: device.percent_resync_done.map(hundredths),
+        done: device.percent_resync_done.map(Progress::from_percent),
         out_of_sync_kib: device.out_of_sync,
         rate_kib_s: device.speed.map(kib),
         eta_s: device.estimated_seconds_to_finish.filter(|seconds| *seconds < NO_ESTIMATE),
@@ -157,12 +158,6 @@ fn peer_volume(device: &JsonPeerDevice) -> PeerVolume {
         pending: device.pending,
         unacked: device.unacked,
     }
-}
-
-/// Hundredths of a percent, limited to 0 to 100.00: DRBD may briefly print values outside.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped to what fits; NaN becomes 0")]
-fn hundredths(percent: f64) -> u16 {
-    (percent * 100.0).round().clamp(0.0, 10_000.0) as u16
 }
 
 /// MiB/s in KiB/s.

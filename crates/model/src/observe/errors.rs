@@ -1,8 +1,9 @@
 //! The cause of an error and the next step, from exit codes and messages of the tools and of ssh.
 
-use crate::model::values::phrases::READ_PERMISSION_FIX;
-use crate::model::{ConnectionError, ConnectionErrorKind, Fix, OUTPUT_CUT, PERMIT, Remedy, Text, argv, fix, shell};
-use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION, SudoRefusal};
+use crate::model::{
+    AccessObstacle, ConnectionError, ConnectionErrorKind, Fix, OUTPUT_CUT, PERMIT, Remedy, Text, argv, fix, shell,
+};
+use crate::wire::{SudoRefusal, TransportError, UNKNOWN_HOST_KEY};
 
 /// The exit code that a watcher reports for a tool whose output it cut: that of SIGXFSZ.
 const OUTPUT_CUT_CODE: i64 = 153;
@@ -38,14 +39,17 @@ pub fn tool_error(tool: &str, code: Option<i64>, stderr: &[u8]) -> ConnectionErr
         _ if lowercase.contains("not found") && lowercase.contains("command") => ConnectionErrorKind::Missing,
         _ => ConnectionErrorKind::Failed,
     };
-    let cause = if code == Some(OUTPUT_CUT_CODE) {
+    let is_cut = code == Some(OUTPUT_CUT_CODE);
+    let obstacle =
+        if is_cut { Some(AccessObstacle::OutputCut) } else { SudoRefusal::of(&message).map(AccessObstacle::Sudo) };
+    let cause = if is_cut {
         Text::new(OUTPUT_CUT)
     } else if message.is_empty() {
         Text::from(code.map_or_else(|| format!("{tool} failed"), |code| format!("{tool} failed with exit code {code}")))
     } else {
         message
     };
-    ConnectionError { kind, cause, hint: Text::from(tool_hint(tool, kind).to_string()) }
+    ConnectionError { kind, cause, hint: Text::from(tool_hint(tool, kind).to_string()), obstacle }
 }
 
 /// Whether this error output is a refusal by sudo, which then did not start the tool.
@@ -77,7 +81,28 @@ pub fn is_denied(stderr: &[u8]) -> bool {
 
 /// The fix to append to an error of `cibadmin` that read the whole configuration; empty if no permission is missing.
 pub fn read_permission_hint(output: &[u8]) -> &'static str {
-    if is_denied(output) { READ_PERMISSION_FIX } else { "" }
+    if is_denied(output) { "; fix: install the rules of `hatui sudoers --preview` on each node" } else { "" }
+}
+
+/// What a failed connection to `host` means.
+pub fn transport_error(host: &str, error: &TransportError) -> ConnectionError {
+    let with = |kind, obstacle, hint: String| ConnectionError {
+        kind,
+        cause: error.to_string().into(),
+        hint: hint.into(),
+        obstacle: Some(obstacle),
+    };
+    match error {
+        TransportError::LoginNeeded => with(ConnectionErrorKind::Login, AccessObstacle::LoginNeeded, load_key(host)),
+        TransportError::NoFreeSession => {
+            let hint = format!("close some of your sessions, or {}", keep_login(host));
+            with(ConnectionErrorKind::Login, AccessObstacle::NoFreeSession, hint)
+        }
+        TransportError::Sudo(refusal) => {
+            with(ConnectionErrorKind::Denied, AccessObstacle::Sudo(*refusal), PERMIT.to_owned())
+        }
+        TransportError::Other(message) => connection_error(host, message),
+    }
 }
 
 /// Classifies the error of ssh for a failed or lost connection to `host`.
@@ -88,18 +113,14 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
     // First, because the name of the option can contain any of the words below.
     let (kind, hint) = if any(&["bad configuration option"]) {
         (ConnectionErrorKind::Failed, bad_option_hint(&lowercase))
-    } else if SudoRefusal::of(stderr).is_some_and(|refusal| refusal.cause() == stderr) {
-        (ConnectionErrorKind::Denied, PERMIT.to_owned())
     } else if let Some(name) = changed_host(stderr) {
         let hint = format!("if it was reinstalled, run `{}`, and {log_in}", argv!["ssh-keygen", "-R", name]);
         let cause = format!("the host key of {name} has changed").into();
-        return ConnectionError { kind: ConnectionErrorKind::HostKey, cause, hint: hint.into() };
+        return ConnectionError { kind: ConnectionErrorKind::HostKey, cause, hint: hint.into(), obstacle: None };
     } else if any(&["host key", "remote host identification"]) {
         (ConnectionErrorKind::HostKey, log_in)
-    } else if stderr == NO_FREE_SESSION {
-        (ConnectionErrorKind::Login, format!("close some of your sessions, or {}", keep_login(host)))
-    } else if stderr == LOGIN_NEEDED || any(&["permission denied ("]) {
-        (ConnectionErrorKind::Login, format!("load the key into ssh-agent, or {}", keep_login(host)))
+    } else if any(&["permission denied ("]) {
+        (ConnectionErrorKind::Login, load_key(host))
     } else if any(&["closed by unknown port 65535", "proxy", "jump", "stdio forwarding"]) {
         (ConnectionErrorKind::Jump, format!("check the jump host, or {log_in}"))
     } else if any(&["permission denied", "too many authentication", "authentication", "passphrase"]) {
@@ -115,13 +136,24 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
     } else {
         (ConnectionErrorKind::Failed, log_in)
     };
-    ConnectionError { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
+    let obstacle = if kind == ConnectionErrorKind::HostKey && stderr.contains(UNKNOWN_HOST_KEY) {
+        Some(AccessObstacle::UnknownHost)
+    } else if let Some(refusal) = SudoRefusal::of(stderr) {
+        Some(AccessObstacle::Sudo(refusal))
+    } else {
+        stderr.contains("refused").then_some(AccessObstacle::Refusal)
+    };
+    ConnectionError { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint), obstacle }
 }
 
 /// The name in `known_hosts`, from the end of ssh's long warning.
 fn changed_host(stderr: &str) -> Option<&str> {
     let (before, _) = stderr.rsplit_once(" has changed and you have requested strict checking")?;
     before.rsplit(' ').next()
+}
+
+fn load_key(address: &str) -> String {
+    format!("load the key into ssh-agent, or {}", keep_login(address))
 }
 
 fn keep_login(address: &str) -> String {

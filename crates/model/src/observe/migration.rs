@@ -67,7 +67,7 @@ fn operations_on<'h, 'a>(
 ) -> &'h [Operation<'a>] {
     let mut on_node = histories.iter().filter(|history| history.node.as_deref() == Some(node.as_str()));
     let history = on_node.find(|history| history.id.as_deref() == Some(primitive.id.as_str()));
-    history.map(|history| history.operations.as_slice()).unwrap_or_default()
+    history.map_or_default(|history| history.operations.as_slice())
 }
 
 /// Pacemaker keeps the entry of an old migration, so it counts only if no other result follows it.

@@ -61,6 +61,9 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
         attributes,
         monitored: histories.iter().filter_map(monitored).collect(),
         operations: histories.iter().flat_map(operations).collect(),
+        running_operations: running_operations(status),
+        temporary_stops: temporary_stops(status),
+        ..PacemakerStatus::default()
     }
 }
 
@@ -83,6 +86,7 @@ pub(super) fn starting(status: &PacemakerStatus) -> Option<ConnectionError> {
     (status.dc == Dc::None && !any_up).then(|| ConnectionError {
         kind: ConnectionErrorKind::Starting,
         cause: Text::new("no DC elected yet"),
+        obstacle: None,
         hint: Text::new("if it lasts: `journalctl -u pacemaker` there"),
     })
 }
@@ -101,7 +105,7 @@ fn operations(history: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = Co
 }
 
 /// The starts, stops and other single operations that have no result yet.
-pub(super) fn running_operations(status: &crm_mon::Status<'_>) -> Vec<RunningOperation> {
+fn running_operations(status: &crm_mon::Status<'_>) -> Vec<RunningOperation> {
     let running = status.node_history.iter().flatten().filter_map(|history| {
         let mut single = history.operations.iter().filter(|operation| operation.interval_ms.is_none());
         let operation = single.rfind(|operation| operation.rc == Some(NO_RESULT))?;
@@ -115,7 +119,7 @@ pub(super) fn running_operations(status: &crm_mon::Status<'_>) -> Vec<RunningOpe
 }
 
 /// The resources with the mark of a temporary stop. The members of a group or clone inherit it.
-pub(super) fn temporary_stops(status: &crm_mon::Status<'_>) -> Vec<ResourceId> {
+fn temporary_stops(status: &crm_mon::Status<'_>) -> Vec<ResourceId> {
     let mut marked = Vec::new();
     let mut open: Vec<_> = status.resources.iter().flatten().collect();
     while let Some(resource) = open.pop() {

@@ -117,7 +117,7 @@ impl PreviewReading {
             ("cib", 0) => match read_cib(payload) {
                 Ok(document) => {
                     self.output.revision = document.version();
-                    self.output.skeleton = skeleton::of(document.configuration());
+                    self.output.skeleton = skeleton::skeleton_of(document.configuration());
                 }
                 Err(error) => self.fail_in("cibadmin", &format!("printed an unreadable CIB: {error}")),
             },

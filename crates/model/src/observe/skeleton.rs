@@ -10,7 +10,7 @@ use crate::model::{DEFAULT_TIMEOUT, RecurringMonitor, ResourceConfig, ResourceId
 /// The operations that do not recur.
 const TASKS: [&str; 7] = ["start", "stop", "promote", "demote", "migrate_to", "migrate_from", "reload"];
 
-pub fn of(cib: CibElement<'_>) -> Skeleton {
+pub fn skeleton_of(cib: CibElement<'_>) -> Skeleton {
     let resources = cib.resources().map(|resource| (ResourceId::new(resource.id()), configured(resource)));
     Skeleton { resources: resources.collect() }
 }
@@ -51,7 +51,7 @@ fn interval(operation: CibElement<'_>) -> Duration {
 
 /// The rules of `op_defaults` can select by the agent, the task and the interval.
 fn timeout(resource: CibElement<'_>, task: &str, operation: Option<CibElement<'_>>) -> Duration {
-    let is_interval = |text: &str| duration(Some(text)) == Some(operation.map(interval).unwrap_or_default());
+    let is_interval = |text: &str| duration(Some(text)) == Some(operation.map_or_default(interval));
     let inputs = RuleInputs::of(resource).for_operation(task, &is_interval);
     let own = duration(operation.and_then(|operation| operation.operation_property("timeout")));
     own.or_else(|| duration(resource.operation_default_for("timeout", &inputs))).unwrap_or(DEFAULT_TIMEOUT)

@@ -134,7 +134,7 @@ pub(crate) fn is_same_node(node: &BTreeMap<String, String>, machine: &Machine) -
 fn node(machine: &Machine, corosync: &CorosyncConf) -> NodeDraft {
     let node = corosync.nodes.iter().find(|node| is_same_node(node, machine));
     let address = |key: &str| node?.get(key).filter(|text| text.parse::<IpAddr>().is_ok()).cloned();
-    let first = machine.addresses.first().map(|own| own.net.address.to_string());
+    let first = machine.addresses.first().map(|own| own.net.addr().to_string());
     NodeDraft {
         name: node.and_then(|node| node.get("name")).unwrap_or(&machine.name).clone(),
         address: address("ring0_addr").or(first).unwrap_or_default(),
@@ -216,7 +216,7 @@ fn address(machines: &[&Machine], primitive: CibElement<'_>) -> Option<String> {
     // Without a prefix length the agent takes that of the network.
     let mut networks = machines.iter().flat_map(|machine| &machine.addresses).map(|address| address.net);
     let prefix = primitive.parameter("cidr_netmask").and_then(|text| text.parse::<u8>().ok());
-    Some(format!("{ip}/{}", prefix.or_else(|| networks.find(|net| net.contains(ip)).map(|net| net.prefix))?))
+    Some(format!("{ip}/{}", prefix.or_else(|| networks.find(|net| net.contains(&ip)).map(|net| net.prefix_len()))?))
 }
 
 /// The devices that fence a node, in their order and each with its level. That of SBD is described by `[sbd]`.

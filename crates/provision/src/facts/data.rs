@@ -3,7 +3,7 @@
 use hatui_parsers::frame::Frame;
 
 use super::read::{flag, line, payload, text};
-use super::{MachineDetails, PathContent};
+use super::{Machine, PathContent};
 use crate::input::value;
 use crate::kinds::{self, settings::NeededSetting};
 use crate::model::tools::chain::known_data_directory;
@@ -11,7 +11,7 @@ use crate::spec::Spec;
 
 /// A directory in which a service keeps data, or will.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Directory {
+pub struct Directory {
     /// `Missing`, `Empty`, `Used` or `File`.
     pub(crate) content: PathContent,
     /// Its path without links.
@@ -58,7 +58,7 @@ impl Ownership {
 
 /// A line of `/etc/passwd`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Account {
+pub struct Account {
     pub(crate) name: String,
     pub(crate) uid: u32,
     pub(crate) gid: u32,
@@ -99,7 +99,7 @@ pub(super) fn arguments(spec: &Spec) -> Vec<String> {
     arguments
 }
 
-impl MachineDetails {
+impl Machine {
     /// Adds a frame of `data.sh`. Others are ignored.
     pub(super) fn add_data_frame(&mut self, frame: &Frame) {
         let optional = |key: &str| Some(text(frame, key)).filter(|value| !value.is_empty());

@@ -3,11 +3,11 @@
 use core::net::IpAddr;
 use std::collections::BTreeMap;
 
-use crate::spec::Net;
+use ipnet::IpNet;
 
 /// All zones of a machine.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Zones {
+pub struct Zones {
     default: String,
     all: Vec<Zone>,
 }
@@ -40,7 +40,7 @@ impl Zones {
     /// The zone for packets from a peer that arrive on a network card; `None`: unknown.
     pub(crate) fn of(&self, peer: IpAddr, card: &str) -> Option<&Zone> {
         let is_peer =
-            |source: &str| source.parse() == Ok(peer) || Net::parse(source).is_some_and(|net| net.contains(peer));
+            |source: &str| source.parse() == Ok(peer) || source.parse::<IpNet>().is_ok_and(|net| net.contains(&peer));
         let is_address = |source: &str| source.split('/').next().is_some_and(|text| text.parse::<IpAddr>().is_ok());
         // A set of addresses, or a hardware address, may be that of the peer.
         if !self.all.iter().flat_map(|zone| zone.list("sources")).all(is_address) {

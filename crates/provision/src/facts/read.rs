@@ -5,18 +5,18 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
+use ipnet::IpNet;
 
 use super::firewalld::Zones;
 use super::{
-    Address, AptSource, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host,
-    HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PathContent, ResourceFailures,
-    Selinux, Unit,
+    Address, AptSource, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DrbdCopy, File, Host, HostUser, Installer,
+    LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PathContent, ResourceFailures, Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
 use crate::model::Version;
 use crate::observe::node_program;
-use crate::spec::{Net, Service, Spec};
+use crate::spec::{Service, Spec};
 use crate::wire::{Argv, Stamp};
 use crate::{Medium, kinds, os, pool, signature};
 
@@ -62,11 +62,11 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
     let program =
         node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")));
     // Pool, network and volumes are for a libvirt host.
-    let mut program = program.args([""; 3]).args(paths).args(spec.map(super::data::arguments).unwrap_or_default());
+    let mut program = program.args([""; 3]).args(paths).args(spec.map_or_default(super::data::arguments));
     if let Some(spec) = spec.filter(|spec| spec.completion().is_some()) {
         program = program.args(spec.volumes.iter().map(|volume| format!("holders={}", volume.mount)));
     }
-    with_variables(program, spec.map(mirror_variables).unwrap_or_default())
+    with_variables(program, spec.map_or_default(mirror_variables))
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
@@ -84,7 +84,7 @@ pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
     let lists = [names.join(","), addresses.collect::<Vec<_>>().join(",")];
     let program = node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args([""; 3]);
-    let medium = spec.machines.as_ref().map(|machines| Medium::on_host(machines, None)).unwrap_or_default();
+    let medium = spec.machines.as_ref().map_or_default(|machines| Medium::on_host(machines, None));
     let mut variables = mirror_variables(spec);
     variables.extend(medium.codename().map(|codename| format!("HATUI_RELEASE={}/{codename}", medium.system)));
     with_variables(program.args(place.unwrap_or_default()).arg(volumes.join(",")).args(paths), variables)
@@ -106,7 +106,7 @@ fn with_variables(program: Argv, variables: Vec<String>) -> Argv {
 }
 
 fn service_addresses(spec: &Spec) -> Vec<String> {
-    spec.volumes.iter().filter_map(|volume| Some(volume.service.address?.address.to_string())).collect()
+    spec.volumes.iter().filter_map(|volume| Some(volume.service.address?.addr().to_string())).collect()
 }
 
 /// Reads the output of [`facts_argv`], which was started at `began` and ended at `now`.
@@ -221,34 +221,34 @@ impl Host {
         match frame.kind.as_str() {
             "kvm" => {
                 self.kvm = flag(frame, "works");
-                self.details.architecture = Some(text(frame, "architecture")).filter(|name| !name.is_empty());
+                self.architecture = Some(text(frame, "architecture")).filter(|name| !name.is_empty());
             }
             "listeners" => {
-                self.details.listeners = Some(list(frame, "at").iter().filter_map(|at| listener(at)).collect());
+                self.listeners = Some(list(frame, "at").iter().filter_map(|at| listener(at)).collect());
             }
             "sshd" => {
-                self.details.login_obstacles =
+                self.login_obstacles =
                     list(frame, "obstacles").iter().filter_map(|name| LoginObstacle::parse(name)).collect();
             }
             "user" => {
-                self.details.user = Some(HostUser {
+                self.user = Some(HostUser {
                     name: text(frame, "name"),
                     home: line(frame),
                     is_in_group: flag(frame, "libvirt"),
                 });
             }
-            "unfinished" => drop(self.details.unfinished.insert(text(frame, "name"))),
+            "unfinished" => drop(self.unfinished.insert(text(frame, "name"))),
             "source" => {
-                self.details.source_size = text(frame, "size").parse().ok();
-                self.details.source_capacity = text(frame, "capacity").parse().ok();
-                self.details.unreadable_source = (!flag(frame, "readable")).then(|| line(frame));
+                self.source_size = text(frame, "size").parse().ok();
+                self.source_capacity = text(frame, "capacity").parse().ok();
+                self.unreadable_source = (!flag(frame, "readable")).then(|| line(frame));
             }
-            "closed" => self.details.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),
-            "usual-pool" => self.details.usual_pool = plain(frame, "name", "._-"),
-            "manual-network" => self.details.has_manual_network = true,
-            "iso" => self.details.iso_label = Some(text(frame, "label")),
+            "closed" => self.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),
+            "usual-pool" => self.usual_pool = plain(frame, "name", "._-"),
+            "manual-network" => self.has_manual_network = true,
+            "iso" => self.iso_label = Some(text(frame, "label")),
             "installer" => {
-                self.details.installer = Some(match text(frame, "kind").as_str() {
+                self.installer = Some(match text(frame, "kind").as_str() {
                     "debian" => Installer::Debian,
                     "ubuntu" => Installer::Ubuntu,
                     _ => Installer::Other,
@@ -263,27 +263,29 @@ impl Host {
                 let disk =
                     |disk: &String| disk.split_once(':').map(|(device, volume)| (device.to_owned(), volume.to_owned()));
                 let disks = list(frame, "disks").iter().filter_map(disk).collect();
-                let domain = Domain { running: flag(frame, "running"), cluster, host_key: line(frame), disks };
-                self.domains.insert(text(frame, "name"), domain);
-                let details = DomainDetails {
+                let domain = Domain {
+                    running: flag(frame, "running"),
+                    cluster,
+                    host_key: line(frame),
+                    disks,
                     id: Some(text(frame, "id")).filter(|id| !id.is_empty()),
                     address: text(frame, "address").parse().ok(),
                     known_address: None,
                     snapshots: list(frame, "snapshots"),
                 };
-                self.details.domains.insert(text(frame, "name"), details);
+                self.domains.insert(text(frame, "name"), domain);
             }
-            "saved" => drop(self.details.saved.insert(text(frame, "name"))),
-            "guest" => drop(self.details.guests.insert(text(frame, "uuid"), line(frame))),
-            "layer" => self.details.layers.push(layer(frame)),
-            "unreadable-layer" => self.details.unreadable_layers.push(layer(frame)),
+            "saved" => drop(self.saved.insert(text(frame, "name"))),
+            "guest" => drop(self.guests.insert(text(frame, "uuid"), line(frame))),
+            "layer" => self.layers.push(layer(frame)),
+            "unreadable-layer" => self.unreadable_layers.push(layer(frame)),
             "volume" => {
                 if let Ok(size) = text(frame, "size").parse() {
                     self.volumes.insert(text(frame, "name"), size);
                 }
             }
-            "pool" => (self.pool, self.details.free) = (line(frame), text(frame, "free").parse().ok()),
-            "network" => self.network.extend(frame.text("net").and_then(Net::parse)),
+            "pool" => (self.pool, self.free) = (line(frame), text(frame, "free").parse().ok()),
+            "network" => self.network.extend(text(frame, "net").parse::<IpNet>()),
             "key" => drop(self.keys.insert(text(frame, "node"), line(frame))),
             _ => self.machine.add_frame(frame),
         }
@@ -306,7 +308,7 @@ impl Machine {
             "package" => drop(self.packages.insert(text("name"), text("version"))),
             "packages" => self.packages_broken = flag("broken"),
             "address" => {
-                let net = frame.text("net").and_then(Net::parse);
+                let net = frame.text("net").and_then(|net| net.parse().ok());
                 self.addresses.extend(net.map(|net| Address { device: text("device"), mac: text("mac"), net }));
             }
             "name" => {
@@ -335,11 +337,11 @@ impl Machine {
             "corosync" => {
                 self.members = list("members").iter().filter_map(|number| number.parse().ok()).collect();
                 (self.quorate, self.has_vote) = (flag("quorate"), flag("vote"));
-                self.details.has_added_votes = flag("added");
+                self.has_added_votes = flag("added");
             }
             "revision" => {
-                self.details.admin_epoch = text("admin_epoch").parse().ok();
-                self.details.schema = Version::parse(&format!("{}.0", text("schema")));
+                self.admin_epoch = text("admin_epoch").parse().ok();
+                self.schema = Version::parse(&format!("{}.0", text("schema")));
             }
             "pacemaker" => {
                 [self.online, self.unclean, self.standby, self.unfenced, self.failed] =
@@ -369,19 +371,18 @@ impl Machine {
                 };
                 self.drbd.replicas.insert(text("name"), replica);
                 if let Ok(generation) = u64::from_str_radix(&text("generation"), 16) {
-                    self.details.metadata.insert(text("name"), CopyMetadata { generation, is_clean: flag("clean") });
+                    self.metadata.insert(text("name"), CopyMetadata { generation, is_clean: flag("clean") });
                 }
             }
             "taken" => self.taken.extend(frame.text("address").and_then(|address| address.parse::<IpAddr>().ok())),
             "busy" => self.busy = Some(line(frame)),
             "unread" => self.unread.push((text("what"), line(frame))),
-            _ => self.details.add_frame(frame),
+            _ => self.add_planning_frame(frame),
         }
     }
-}
 
-impl super::MachineDetails {
-    fn add_frame(&mut self, frame: &Frame) {
+    /// Adds a frame that only the checks of a plan need.
+    fn add_planning_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),

@@ -173,7 +173,7 @@ impl Client {
         };
         self.state = ClientState::Starting { node, expected: self.acknowledged };
         self.starts += 1;
-        let arguments = [address.address.to_string(), directory, self.acknowledged.to_string()];
+        let arguments = [address.addr().to_string(), directory, self.acknowledged.to_string()];
         let argv = node_program("hatui-client", kind.programs().client).args(arguments);
         Ok(Some(ClientOrder { volume: self.volume, node, argv }))
     }
@@ -215,8 +215,8 @@ fn obstacle(facts: &Facts, volume: &Volume) -> Option<String> {
         return Some(format!("hatui has no client for {}", service.units.join(", ")));
     };
     let machines = volume.nodes.iter().filter_map(|index| facts.machine(MachineId::Node(*index)));
-    let own = machines.flat_map(|machine| &machine.addresses).map(|own| own.net.address);
-    let mut sources = own.filter(|own| address.contains(*own)).chain([address.address]);
-    let is_admitted = sources.all(|source| service.clients.iter().any(|network| network.contains(source)));
+    let own = machines.flat_map(|machine| &machine.addresses).map(|own| own.net.addr());
+    let mut sources = own.filter(|own| address.contains(own)).chain([address.addr()]);
+    let is_admitted = sources.all(|source| service.clients.iter().any(|network| network.contains(&source)));
     (kind.restricts_clients() && !is_admitted).then(|| "`clients` does not admit the nodes".to_owned())
 }

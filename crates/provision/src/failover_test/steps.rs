@@ -55,7 +55,7 @@ pub(super) fn store(node_index: usize, write: EvidenceWrite) -> Step {
 /// after [`CUT_SECONDS`] seconds, even if nobody can reach the node.
 pub(super) fn cut_links(spec: &Spec, facts: &Facts, node_index: usize) -> Step {
     let own = &spec.nodes[node_index];
-    let files = facts.nodes[node_index].read().map(Machine::configured_resources).unwrap_or_default();
+    let files = facts.nodes[node_index].read().map_or_default(Machine::configured_resources);
     let ports: Vec<u16> = files.iter().filter_map(|file| file.number(&own.name, "address")?.try_into().ok()).collect();
     let mut rules = String::new();
     for peer in spec.nodes.iter().filter(|peer| peer.name != own.name) {
@@ -86,7 +86,7 @@ pub(super) fn has_card_monitor(facts: &Facts, volume: &Volume) -> bool {
 
 /// Lets the card with the service address of a volume lose its carrier. The node itself ends that, even if nobody can reach it.
 pub(super) fn cut_card(spec: &Spec, facts: &Facts, volume: &Volume, node_index: usize) -> Option<Step> {
-    let card = card::card_for(facts.nodes[node_index].read()?, volume.service.address?.address)?;
+    let card = card::card_for(facts.nodes[node_index].read()?, volume.service.address?.addr())?;
     let argv = Argv::new("systemd-run").args([
         "--collect",
         "sh",

@@ -33,7 +33,7 @@ impl Cib {
 
     /// The elements with this name.
     pub(crate) fn all(&self, name: &str) -> Vec<CibElement<'_>> {
-        self.root().map(|root| root.all(name)).unwrap_or_default()
+        self.root().map_or_default(|root| root.all(name))
     }
 
     /// The element with this id.
@@ -48,7 +48,7 @@ impl Cib {
 
     /// What it says about a stop of all services.
     pub(crate) fn stop_marks(&self) -> StopMarks {
-        self.root().map(stop_marks).unwrap_or_default()
+        self.root().map_or_default(stop_marks)
     }
 
     /// Whether it has resources, or may have some.

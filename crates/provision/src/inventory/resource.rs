@@ -8,8 +8,7 @@ use crate::{File, Machine};
 impl Machine {
     /// Its files of DRBD, without those that drbdadm is known to ignore.
     pub(crate) fn drbd_files(&self) -> impl Iterator<Item = (&String, &File)> {
-        let is_used =
-            |path: &str, file: &File| file.written.is_some() || !self.details.unused_drbd_files.contains(path);
+        let is_used = |path: &str, file: &File| file.written.is_some() || !self.unused_drbd_files.contains(path);
         self.files.iter().filter(move |(path, file)| path.starts_with("/etc/drbd.") && is_used(path, file))
     }
 

@@ -126,7 +126,7 @@ impl Kind for Nfs {
     }
 
     fn obstacle(&self, site: &Site<'_>, machine: &Machine, _uses_volume: bool) -> Option<Obstacle> {
-        let export = machine.details.exports.first()?;
+        let export = machine.exports.first()?;
         Some(Obstacle {
             what: format!("its NFS server exports {export}, which would end"),
             fix: format!(

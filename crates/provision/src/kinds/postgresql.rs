@@ -177,7 +177,7 @@ impl Kind for Postgresql {
     fn obstacle(&self, site: &Site<'_>, machine: &Machine, uses_volume: bool) -> Option<Obstacle> {
         let directory = &site.directory;
         let usual = self.local_directory(site.os)?;
-        let other = machine.details.postgresql_directories.iter().find(|found| **found != usual && !uses_volume)?;
+        let other = machine.postgresql_directories.iter().find(|found| **found != usual && !uses_volume)?;
         Some(Obstacle {
             what: format!("PostgreSQL has data in {other}, but hatui copies only {usual}"),
             fix: format!(

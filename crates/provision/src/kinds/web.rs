@@ -50,7 +50,7 @@ impl Kind for Web {
 
     /// The default site listens on all addresses. A reload cannot narrow a socket that is open.
     fn displaced_links<'m>(&self, machine: &'m Machine) -> &'m [String] {
-        &machine.details.nginx_default_sites
+        &machine.nginx_default_sites
     }
 
     fn risk(&self, machine: &Machine) -> Option<&'static str> {
@@ -60,7 +60,7 @@ impl Kind for Web {
 
     /// Such a site can have rules that protect its files, which the new one would serve.
     fn obstacle(&self, _site: &Site<'_>, machine: &Machine, _uses_volume: bool) -> Option<Obstacle> {
-        let site = machine.details.nginx_sites.first()?;
+        let site = machine.nginx_sites.first()?;
         Some(Obstacle {
             what: format!("nginx has a site of your own in {site}, whose requests the new one would take"),
             fix: "to keep that site, use in place of `kind`: units = [\"nginx\"], and its directory in `data`"

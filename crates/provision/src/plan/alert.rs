@@ -18,7 +18,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         return;
     };
     for (index, node) in planner.spec.nodes.iter().enumerate() {
-        if planner.machines[index].details.paths.get(program) != Some(&PathContent::Program) {
+        if planner.machines[index].paths.get(program) != Some(&PathContent::Program) {
             let what = format!("{program} is no program here: no alert is sent from this node");
             planner.check(Level::Warning, Some(&node.name), what, "install it, so that root and hacluster can run it");
         }

@@ -60,14 +60,19 @@ impl<'a> PlanBuilder<'a> {
         self.plan.downtimes.push(PlannedDowntime { check, cause, subjects });
     }
 
+    pub(super) fn warn_of_unknown_downtime(&mut self, what: String) {
+        self.check(Level::Warning, None, what, String::new());
+        self.plan.unknown_downtime = self.plan.checks.last().cloned();
+    }
+
     pub(super) fn barrier(&mut self) {
         self.barrier = self.plan.steps.len();
     }
 
-    pub(super) fn step(&mut self, place: MachineId, description: String, job: Job, estimate: Duration) -> usize {
+    pub(super) fn step(&mut self, place: MachineId, work: String, job: Job, estimate: Duration) -> usize {
         let description = match place {
-            MachineId::Host(_) if self.spec.hosts().len() < 2 => description,
-            _ => format!("{}: {description}", place.name(self.spec)),
+            MachineId::Host(_) if self.spec.hosts().len() < 2 => work.clone(),
+            _ => format!("{}: {work}", place.name(self.spec)),
         };
         let phase = self.phase;
         let last =
@@ -76,7 +81,7 @@ impl<'a> PlanBuilder<'a> {
             Some(before) if before >= self.barrier => vec![before],
             _ => self.spec.machine_ids().into_iter().filter_map(|place| last(place, self.barrier)).collect(),
         };
-        self.plan.steps.push(Step { phase, place, description, job, after, lasts: estimate });
+        self.plan.steps.push(Step { phase, place, description, work, job, after, lasts: estimate });
         self.plan.steps.len() - 1
     }
 

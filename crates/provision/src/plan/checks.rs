@@ -103,13 +103,13 @@ fn check_links(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let name = Some(node.name.as_str());
     for address in [Some(node.address), node.link].into_iter().flatten() {
         if !machine.has(address) {
-            let own: Vec<_> = machine.addresses.iter().map(|own| own.net.address.to_string()).collect();
+            let own: Vec<_> = machine.addresses.iter().map(|own| own.net.addr().to_string()).collect();
             let what = format!("no network card has {address}, but {}", own.join(", "));
             planner.check(Level::Refused, name, what, "Corosync needs the address of a network card");
         }
     }
-    let net = machine.addresses.iter().find(|own| own.net.address == node.address);
-    if net.zip(node.link).is_some_and(|(own, link)| own.net.contains(link)) {
+    let net = machine.addresses.iter().find(|own| own.net.addr() == node.address);
+    if net.zip(node.link).is_some_and(|(own, link)| own.net.contains(&link)) {
         let what = format!("both links use the network of {}: one failure can cut both", node.address);
         planner.check(Level::Warning, name, what, "put the second link into another network");
     }
@@ -186,7 +186,7 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
 fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
     let (spec, facts) = (planner.spec, planner.facts);
     for volume in &spec.volumes {
-        let Some(address) = volume.service.address.map(|net| net.address) else { continue };
+        let Some(address) = volume.service.address.map(|net| net.addr()) else { continue };
         let resource = planner.cib().resource_of_address(address).map(|resource| resource.get("id"));
         let is_own = resource.is_some_and(|id| spec.volume_names().any(|name| id == format!("{name}-ip")));
         if let Some(user) = user_of(planner, address, is_complete).filter(|_| !is_own) {
@@ -201,7 +201,7 @@ fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
             let networks =
                 of_host.unwrap_or_else(|| planner.machines[index].addresses.iter().map(|own| own.net).collect());
             let is_known = facts.nodes[index].read().is_some() || machines::is_new_machine(spec, facts, node);
-            if is_known && !networks.is_empty() && !networks.iter().any(|net| net.contains(address)) {
+            if is_known && !networks.is_empty() && !networks.iter().any(|net| net.contains(&address)) {
                 let what = format!("the service address {address} is in none of its networks");
                 planner.check(level, Some(&node.name), what, "use a free address in the network of the nodes");
             }
@@ -217,7 +217,7 @@ fn user_of(planner: &Planner<'_>, address: IpAddr, is_complete: bool) -> Option<
     if let Some(resource) = planner.cib().resource_of_address(address) {
         return Some(format!("the resource {}", resource.get("id")));
     }
-    if hosts().any(|host| host.machine.has(address) || host.network.iter().any(|net| net.address == address)) {
+    if hosts().any(|host| host.machine.has(address) || host.network.iter().any(|net| net.addr() == address)) {
         return Some("the libvirt host".to_owned());
     }
     if let Some(machine) = machines().find(|machine| machine.has(address)) {

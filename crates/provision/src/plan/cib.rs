@@ -343,13 +343,13 @@ const FAILURE_TIMEOUT: u32 = 900;
 
 /// The `migration-threshold` of a resource; `None`: hatui sets none.
 pub(super) fn migration_threshold(planner: &Planner<'_>, id: &str) -> Option<u32> {
-    let default = || Some(MIGRATION_THRESHOLD).filter(|_| takes_default(planner, id, "migration-threshold"));
+    let default = || takes_default(planner, id, "migration-threshold").then_some(MIGRATION_THRESHOLD);
     planner.spec.failover.migration_threshold.or_else(default)
 }
 
 /// The meta attributes with which a resource recovers from failures. `moves`: whether it leaves a node on which it keeps failing.
 pub(super) fn failure_settings(planner: &Planner<'_>, id: &str, moves: bool) -> Option<CibXml> {
-    let default = || Some(FAILURE_TIMEOUT).filter(|_| takes_default(planner, id, "failure-timeout"));
+    let default = || takes_default(planner, id, "failure-timeout").then_some(FAILURE_TIMEOUT);
     let timeout = planner
         .spec
         .failover

@@ -252,7 +252,7 @@ impl Completer<'_, '_> {
         for &index in nodes {
             let machine = &self.planner.machines[index];
             let mut missing = parts(need);
-            missing.retain(|name| machine.details.missing.contains(*name));
+            missing.retain(|name| machine.missing.contains(*name));
             let mut packages = machine.os().packages(need);
             packages.retain(|name| !machine.packages.contains_key(name));
             if missing.is_empty() {

@@ -25,8 +25,7 @@ pub(super) fn check(planner: &mut Planner<'_>) {
         if replicas().all(|copy| copy.is_new) || replicas().all(|copy| copy.is_connected() && copy.is_up_to_date()) {
             continue;
         }
-        let metadata: Option<Vec<_>> =
-            nodes.iter().map(|index| planner.machines[*index].details.metadata.get(name)).collect();
+        let metadata: Option<Vec<_>> = nodes.iter().map(|index| planner.machines[*index].metadata.get(name)).collect();
         if !metadata.is_some_and(|all| all.iter().all(|own| own.is_clean && is_same_generation(own, all[0]))) {
             let what = format!(
                 "{name} cannot be converted for DRBD 9: its copies may differ, and the record of how would be lost"

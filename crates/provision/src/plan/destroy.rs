@@ -126,7 +126,7 @@ pub(super) fn stop(planner: &mut Planner<'_>, machine_ids: &[MachineId]) {
     for (unit, seconds) in [("pacemaker", 30), ("corosync-qdevice", 1), ("corosync", 2), ("sbd", 1)] {
         planner.barrier();
         for place in machine_ids {
-            let state = planner.facts.machine(*place).map(|machine| machine.unit(unit)).unwrap_or_default();
+            let state = planner.facts.machine(*place).map_or_default(|machine| machine.unit(unit));
             if state.enabled || state.active {
                 let argv = Argv::new("systemctl").arg("disable").args((unit != "sbd").then_some("--now")).arg(unit);
                 planner.step(*place, format!("stop and disable {unit}"), Job::Run(argv, Input::Empty), seconds);

@@ -106,7 +106,7 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
         let user = facts.host(spec.nodes[node_index].host)?.user();
         // The machines of others can have any name.
         let plug = match spec.completion() {
-            Some(_) => facts.machine(MachineId::Node(node_index))?.details.uuid.as_deref()?,
+            Some(_) => facts.machine(MachineId::Node(node_index))?.uuid.as_deref()?,
             None => target,
         };
         let own = [("ip", ip.as_str()), ("username", user), ("identity_file", KEY), ("plug", plug)];
@@ -137,8 +137,8 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
 /// The address and the ssh port at which the nodes reach the libvirt host of a node.
 fn host_of<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<(String, Option<&'a str>)> {
     let node = &spec.nodes[node_index];
-    let net = facts.host(node.host)?.network.iter().find(|net| net.contains(node.address))?;
-    Some((net.address.to_string(), ssh_port(spec, node)))
+    let net = facts.host(node.host)?.network.iter().find(|net| net.contains(&node.address))?;
+    Some((net.addr().to_string(), ssh_port(spec, node)))
 }
 
 /// The ssh port of the libvirt host of a node; `None`: the usual one.

@@ -10,7 +10,6 @@ use crate::forecast::preview::{Owner, PreviewStep};
 use crate::forecast::settle::NODE_UP;
 use crate::inventory::Inventory;
 use crate::model::claim::ClaimWord;
-use crate::model::phrases::NOT_FORECAST;
 use crate::model::{NodeName, ResourceId};
 use crate::spec::Spec;
 use crate::wire::Argv;
@@ -89,7 +88,7 @@ impl Facts {
     pub fn add_impact(&mut self, impact: &Impact) {
         for node in &mut self.nodes {
             if let Probe::Read(machine) = node {
-                machine.details.impact = Some(impact.clone());
+                machine.impact = Some(impact.clone());
             }
         }
     }
@@ -100,11 +99,11 @@ pub(super) fn report(planner: &mut Planner<'_>, reach: PlanReach) {
     if !needs_forecast(planner.plan(), planner.facts, planner.inventory) {
         return;
     }
-    let impact = planner.facts.nodes.iter().find_map(|node| node.read()?.details.impact.as_ref());
+    let impact = planner.facts.nodes.iter().find_map(|node| node.read()?.impact.as_ref());
     planner.section(Section::Service, |planner| match impact {
         Some(impact) => report_impact(planner, impact, reach),
         None if has_downtime(planner) => {}
-        None => planner.check(Level::Note, None, format!("{NOT_FORECAST}: the scheduler was not asked"), ""),
+        None => planner.check(Level::Note, None, "downtime unknown: the scheduler was not asked", ""),
     });
 }
 
@@ -121,7 +120,7 @@ fn report_impact(planner: &mut Planner<'_>, impact: &Impact, reach: PlanReach) {
 
     let unplanned = (reach == PlanReach::UntilBoot).then_some("further steps are planned when all machines run");
     if let Some(why) = impact.unknown.as_deref().or(unplanned) {
-        planner.check(Level::Warning, None, format!("{NOT_FORECAST}: {why}"), "");
+        planner.warn_of_unknown_downtime(why);
     } else if let Some(claim) = &impact.undisturbed
         && !has_downtime(planner)
         && !planner.is_refused()

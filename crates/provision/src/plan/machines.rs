@@ -28,10 +28,12 @@ pub(super) use ownership::{check_addresses, check_silent, cluster_id};
 pub(super) use removal::{discard, facts_without, remove_all, remove_node};
 pub(super) use set_aside::delete_set_aside;
 
+use ipnet::IpAdd as _;
+
 use super::{Level, Planner, Section, identity};
-use crate::facts::DomainDetails;
 use crate::os::Os;
-use crate::spec::{Net, Node, Spec, Volume};
+use crate::spec::with_prefix;
+use crate::spec::{Node, Spec, Volume};
 use crate::wire::Argv;
 use crate::{Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Unit, pool};
 
@@ -77,11 +79,6 @@ impl<'a> Guest<'a> {
 
     fn is_running(&self) -> bool {
         self.domain.is_some_and(|domain| domain.running)
-    }
-
-    /// What its metadata has beyond the name of the cluster; `None`: unknown, or it is not of this cluster.
-    fn details(&self) -> Option<&'a DomainDetails> {
-        self.domain.and(self.host.details.domains.get(self.name))
     }
 
     /// The disks for the volumes of which it has a copy.
@@ -172,19 +169,15 @@ pub(super) fn are_off(spec: &Spec, facts: &Facts) -> bool {
 
 fn prefix(spec: &Spec) -> u8 {
     let usual = if spec.nodes.iter().all(|node| node.address.is_ipv4()) { 24 } else { 64 };
-    spec.volumes.iter().find_map(|volume| volume.service.address).map_or(usual, |net| net.prefix)
+    spec.volumes.iter().find_map(|volume| volume.service.address).map_or(usual, |net| net.prefix_len())
 }
 
 /// A libvirt host as it usually is: with KVM, the default folder, the image, and the first address in the network of the nodes.
 pub fn expected_host(spec: &Spec) -> Host {
     let prefix = prefix(spec);
-    let first = |node: &Node| match node.address {
-        IpAddr::V4(own) => {
-            IpAddr::from((own.to_bits() & !u32::MAX.checked_shr(prefix.into()).unwrap_or(0) | 1).to_be_bytes())
-        }
-        IpAddr::V6(own) => {
-            IpAddr::from((own.to_bits() & !u128::MAX.checked_shr(prefix.into()).unwrap_or(0) | 1).to_be_bytes())
-        }
+    let first = |node: &Node| match with_prefix(node.address, prefix).network() {
+        IpAddr::V4(network) => IpAddr::V4(network.saturating_add(1)),
+        IpAddr::V6(network) => IpAddr::V6(network.saturating_add(1)),
     };
     let images = spec.machines.iter().filter(|machines| machines.installer.is_none());
     Host {
@@ -192,7 +185,7 @@ pub fn expected_host(spec: &Spec) -> Host {
         kvm: true,
         volumes: images.map(|machines| (machines.image.clone(), 0)).collect(),
         pool: "/var/lib/libvirt/images".to_owned(),
-        network: spec.nodes.iter().map(|node| Net { address: first(node), prefix }).collect(),
+        network: spec.nodes.iter().map(|node| with_prefix(first(node), prefix)).collect(),
         ..Host::default()
     }
 }
@@ -225,7 +218,7 @@ pub(super) fn expected(spec: &Spec, facts: &Facts, node_index: usize) -> Machine
         addresses: vec![Address {
             device: "eth0".to_owned(),
             mac: domain::mac(spec, node),
-            net: Net { address: node.address, prefix: prefix(spec) },
+            net: with_prefix(node.address, prefix(spec)),
         }],
         disks: disks.collect(),
         units: BTreeMap::from([("ssh.service".to_owned(), Unit { enabled: true, active: true })]),
@@ -304,7 +297,7 @@ fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Opti
         return None;
     }
     let mut description = "start the machine";
-    if guest.host.details.saved.contains(name) {
+    if guest.host.saved.contains(name) {
         description = "discard its saved memory, and boot the machine";
         let what = "its saved memory is discarded, with any writes that had not reached its disks";
         let fix = format!("to keep it, and only if no other node has run since: virsh start {name}");

@@ -15,7 +15,7 @@ const PROXY_FILE: &str = "/etc/apt/apt.conf.d/95hatui-proxy";
 
 /// The mirror that replaces those of the system, by the report of a node or of its host; `None`: they stay.
 pub(super) fn replacement<'a>(spec: &'a Spec, reporter: &Machine) -> Option<&'a str> {
-    let has_ended = matches!(reporter.details.mirror, Some(MirrorAnswer::Ended { .. }));
+    let has_ended = matches!(reporter.mirror, Some(MirrorAnswer::Ended { .. }));
     spec.packages.mirror.as_deref().or(has_ended.then_some(ARCHIVE))
 }
 
@@ -26,7 +26,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, node_index: usize, due: &[String]
     let name = Some(spec.nodes[node_index].name.as_str());
     let machine = planner.facts.nodes[node_index].read();
     if let (Some(mirror), Some(machine)) = (&access.mirror, machine)
-        && !machine.details.apt_sources.iter().any(|source| source.url == *mirror || may_be_distribution(source))
+        && !machine.apt_sources.iter().any(|source| source.url == *mirror || may_be_distribution(source))
     {
         let what = "`mirror` is not used: no source of Debian or Ubuntu found in /etc/apt";
         planner.check(Level::Warning, name, what, "configure the mirror on the node");
@@ -46,7 +46,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, node_index: usize, due: &[String]
     if let Some(machine) = machine.filter(|_| access.mirror.is_some() || !due.is_empty())
         && let Some(mirror) = replacement(spec, machine)
     {
-        for (file, urls) in outdated(&machine.details.apt_sources, mirror) {
+        for (file, urls) in outdated(&machine.apt_sources, mirror) {
             planner.step(
                 MachineId::Node(node_index),
                 format!("use {mirror} in {file}"),
@@ -63,11 +63,11 @@ fn check_answer(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
     let node = &planner.spec.nodes[node_index];
     let reporter = facts.nodes[node_index].read().or_else(|| facts.machine(MachineId::Host(node.host)));
     let is_new_ubuntu = facts.nodes[node_index].read().is_none() && planner.machines[node_index].system == "ubuntu";
-    if is_new_ubuntu && node_index == 0 && reporter.is_some_and(|host| host.details.missing.contains("curl")) {
+    if is_new_ubuntu && node_index == 0 && reporter.is_some_and(|host| host.missing.contains("curl")) {
         let what = "not checked whether this release of Ubuntu still gets packages: the libvirt host has no curl";
         planner.check(Level::Warning, None, what, "install curl there");
     }
-    let Some(answer) = reporter.and_then(|reporter| reporter.details.mirror.as_ref()) else { return };
+    let Some(answer) = reporter.and_then(|reporter| reporter.mirror.as_ref()) else { return };
     let release = Medium::of_machine(&planner.machines[node_index]).title().unwrap_or_default();
     let own = planner.spec.packages.mirror.as_deref();
     let mirror = own.unwrap_or("the mirror of Ubuntu");
@@ -82,7 +82,7 @@ fn check_answer(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
         }
         MirrorAnswer::Missing => {
             // A cluster that needs nothing from the mirror can still be repaired and tested.
-            let sources = &planner.machines[node_index].details.apt_sources;
+            let sources = &planner.machines[node_index].apt_sources;
             let is_needed = !due.is_empty() || own.is_some_and(|own| !outdated(sources, own).is_empty());
             let level = if is_needed { Level::Refused } else { Level::Warning };
             let fix = "under [packages], set `mirror` to a URL with this release in its folder `dists`";

@@ -141,6 +141,10 @@ impl<'a> Planner<'a> {
         self.check(Level::Refused, Some(&self.spec.nodes[node_index].name), what, fix);
     }
 
+    pub(super) fn warn_of_unknown_downtime(&mut self, why: &str) {
+        self.builder.warn_of_unknown_downtime(format!("downtime unknown: {why}"));
+    }
+
     /// Adds a step after all earlier ones at the same place, and returns its index. `seconds`: how long it normally takes.
     pub(super) fn step(&mut self, place: MachineId, description: impl Into<String>, job: Job, seconds: u64) -> usize {
         if let Job::Run(argv, _) | Job::Erase(_, argv) | Job::Await(_, argv) = &job {

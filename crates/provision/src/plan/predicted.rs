@@ -56,9 +56,9 @@ impl Predicted {
     }
 
     pub(super) fn add_user(&mut self, node_index: usize, account: Account) {
-        let details = &mut self.nodes[node_index].details;
-        details.groups.entry(account.gid).or_insert_with(|| account.name.clone());
-        details.users.push(account);
+        let machine = &mut self.nodes[node_index];
+        machine.groups.entry(account.gid).or_insert_with(|| account.name.clone());
+        machine.users.push(account);
     }
 
     pub(super) fn stop_resources(&mut self) {

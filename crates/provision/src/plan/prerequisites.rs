@@ -63,7 +63,7 @@ fn check_parts(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) 
     let headers: Vec<_> = kernels.map(os::header_folder).collect();
     let mut missing: Vec<_> = system::needs(planner, node_index).into_iter().flat_map(os::parts).collect();
     missing.extend(headers.iter().map(String::as_str));
-    missing.retain(|part| machine.details.missing.contains(*part));
+    missing.retain(|part| machine.missing.contains(*part));
     missing.dedup();
     let mut wanted = missing.clone();
     if machine.drbd.module.is_empty() && !is_built && system::needs_drbd(spec, node_index) {
@@ -88,7 +88,7 @@ fn check_parts(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) 
 fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
     let spec = planner.spec;
     let name = Some(spec.nodes[node_index].name.as_str());
-    if machine.details.selinux == Selinux::DeniesDrbd && system::needs_drbd(spec, node_index) {
+    if machine.selinux == Selinux::DeniesDrbd && system::needs_drbd(spec, node_index) {
         let install = machine.os().install_commands(&["policycoreutils-python-utils"]);
         let fix = format!("{install} && semanage permissive -a drbd_t");
         let is_configured =
@@ -98,7 +98,7 @@ fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine
             if planner.running_volumes().is_empty() || !is_configured { Level::Refused } else { Level::Warning };
         planner.check(level, name, "SELinux enforces a policy under which DRBD fails", fix);
     }
-    if machine.details.selinux == Selinux::Nothing {
+    if machine.selinux == Selinux::Nothing {
         return;
     }
     for volume in spec.volumes_on(node_index).filter(|volume| !volume.service.units.is_empty()) {
@@ -145,8 +145,8 @@ pub(super) fn check_qnetd_firewall(planner: &mut Planner<'_>, server: &Machine) 
     // A node that shares a network with qnetd comes from there, whatever address Corosync uses.
     let source = |index: usize| {
         let mut own = planner.machines[index].addresses.iter().map(|card| card.net);
-        let near = own.find(|net| planner.spec.corosync.qdevice.is_some_and(|address| net.contains(address)));
-        near.map_or(planner.spec.nodes[index].address, |net| net.address)
+        let near = own.find(|net| planner.spec.corosync.qdevice.is_some_and(|address| net.contains(&address)));
+        near.map_or(planner.spec.nodes[index].address, |net| net.addr())
     };
     let opening = FirewallOpening {
         name: "qnetd",
@@ -200,10 +200,10 @@ fn closed_ports(
     machine: &Machine,
     FirewallOpening { peers, ports, .. }: &FirewallOpening<'_>,
 ) -> Option<Vec<ClosedPort>> {
-    let zones = machine.details.firewalld.as_ref()?;
+    let zones = machine.firewalld.as_ref()?;
     let mut closed = Vec::new();
     for peer in peers {
-        let card = machine.addresses.iter().find(|own| own.net.contains(*peer))?;
+        let card = machine.addresses.iter().find(|own| own.net.contains(peer))?;
         let zone = zones.of(*peer, &card.device)?;
         for (port, protocol) in ports {
             if !zone.accepts(*port, protocol)? {

@@ -72,8 +72,8 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     }
     let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
     // Its system does not matter otherwise.
-    if server.details.missing.contains("apt-get") {
-        if server.details.missing.contains(QNETD_PACKAGE) {
+    if server.missing.contains("apt-get") {
+        if server.missing.contains(QNETD_PACKAGE) {
             let fix = server.os().install_commands(&[QNETD_PACKAGE]);
             return planner.check(Level::Refused, Some("qnetd"), format!("not installed: {QNETD_PACKAGE}"), fix);
         }

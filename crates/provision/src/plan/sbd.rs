@@ -179,7 +179,7 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
 
 /// Ubuntu blacklists all watchdog drivers, and `modules-load.d` obeys that. Without the driver, SBD and Corosync do not start.
 fn load_driver_at_boot(planner: &mut Planner<'_>, node_index: usize, sbd: &Sbd) {
-    let Some(driver) = &planner.machines[node_index].details.watchdog_driver else { return };
+    let Some(driver) = &planner.machines[node_index].watchdog_driver else { return };
     let is_loaded_anyway = sbd.softdog && driver == "softdog";
     if planner.adds_precautions() && !is_loaded_anyway {
         let text = format!("# Written by hatui.\n[Service]\nExecStartPre=-/sbin/modprobe {driver}\n");

@@ -196,7 +196,7 @@ fn check_fail_counts(planner: &mut Planner<'_>, volume: &Volume) {
     let is_new = |threshold: &u32| *threshold > 0 && group.meta("migration-threshold") != Some(&threshold.to_string());
     let Some(threshold) = cib::migration_threshold(planner, &id).filter(is_new) else { return };
     let node = &planner.spec.nodes[active].name;
-    let mut counts = planner.machines[active].details.fail_counts.iter().filter(|failures| failures.node == *node);
+    let mut counts = planner.machines[active].fail_counts.iter().filter(|failures| failures.node == *node);
     if let Some(failures) =
         counts.find(|failures| failures.count >= threshold && group.find(&failures.resource).is_some())
     {
@@ -229,7 +229,8 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change
 
 fn create_mount_point(planner: &mut Planner<'_>, volume: &Volume, node_index: usize) {
     let (mount, place) = (&volume.mount, MachineId::Node(node_index));
-    let exists = matches!(planner.machines[node_index].details.paths.get(mount), Some(content) if *content != PathContent::Missing);
+    let exists =
+        matches!(planner.machines[node_index].paths.get(mount), Some(content) if *content != PathContent::Missing);
     // With data, the step can have run a phase earlier.
     if !exists || !needs_data(planner, volume) {
         planner.step(place, format!("create the mount point {mount}"), Job::run("mkdir", &["-p", mount]), 1);

@@ -43,7 +43,7 @@ pub(super) fn check(planner: &mut Planner<'_>) -> bool {
     let wanted = corosync_conf::text(planner);
     for index in spec.node_indexes() {
         let machine = &planner.machines[index];
-        if machine.details.has_added_votes {
+        if machine.has_added_votes {
             let what = "has an added vote: with another node, both sides of a split could have quorum";
             let fix = format!("hatui cluster stop; then: hatui cluster survive {}", machine.name);
             planner.refuse(index, what, fix);

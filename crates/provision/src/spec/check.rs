@@ -121,7 +121,7 @@ pub(super) fn position_among<'n>(
         let nearest = known.iter().filter(|_| name.len() <= 64).min_by_key(|own| strsim::levenshtein(own, name));
         format!(
             "no such {kind} in this file{}",
-            nearest.map(|own| format!("; did you mean {}?", quoted(own))).unwrap_or_default()
+            nearest.map_or_default(|own| format!("; did you mean {}?", quoted(own)))
         )
     })
 }
@@ -193,7 +193,7 @@ impl Spec {
             checker.report("other", "only for an adopted cluster");
         }
         let failover = Failover::of(draft, checker);
-        let packages = draft.packages.as_ref().map(|packages| PackageAccess::of(packages, checker)).unwrap_or_default();
+        let packages = draft.packages.as_ref().map_or_default(|packages| PackageAccess::of(packages, checker));
         origin.is_patch_server_decided = draft.drbd.as_ref().is_some_and(|drbd| drbd.patch_server.is_some());
         origin.completion.clone_from(&draft.completion);
         if let Some(completion) = &draft.completion

@@ -4,8 +4,11 @@
 use core::net::IpAddr;
 use std::path::Path;
 
+use ipnet::IpNet;
+
 use super::fence_parameters::{Texts, flaw};
-use super::{Net, Spec, SpecError, reserved};
+use super::with_prefix;
+use super::{Spec, SpecError, reserved};
 use crate::completion::Part;
 use crate::draft::{Draft, MachinesDraft, ServiceDraft, VolumeDraft};
 use crate::input::{quoted, value};
@@ -162,7 +165,7 @@ impl Objections {
         let text = service.address.as_deref().unwrap_or_default();
         if let Ok((address, Some(prefix))) = value::address_with_prefix(text) {
             let gateway = draft.machines.iter().find_map(|machines| value::address(machines.gateway.as_ref()?).ok());
-            let flaw = address_flaw(address).or_else(|| network_flaw(Net { address, prefix }));
+            let flaw = address_flaw(address).or_else(|| network_flaw(with_prefix(address, prefix)));
             let flaw = flaw.or((gateway == Some(address)).then_some("the address of the gateway: use a free one"));
             self.add(&Objected::Address(address), format!("service.{index}.address"), text, flaw);
         }
@@ -206,13 +209,11 @@ fn address_flaw(address: IpAddr) -> Option<&'static str> {
 }
 
 /// Why no machine can have this address in its network.
-pub(crate) fn network_flaw(Net { address, prefix }: Net) -> Option<&'static str> {
-    if prefix == 0 {
+pub(crate) fn network_flaw(net: IpNet) -> Option<&'static str> {
+    if net.prefix_len() == 0 {
         return Some("write the prefix length of the network, such as /24");
     }
-    let IpAddr::V4(address) = address else { return None };
-    let hosts = u32::MAX.checked_shr(prefix.into()).filter(|hosts| *hosts > 1)?;
-    [0, hosts]
-        .contains(&(address.to_bits() & hosts))
-        .then_some("the address of the network or its broadcast: use one between them")
+    let has_broadcast = net.addr().is_ipv4() && net.prefix_len() < 31;
+    let is_reserved = has_broadcast && [net.network(), net.broadcast()].contains(&net.addr());
+    is_reserved.then_some("the address of the network or its broadcast: use one between them")
 }

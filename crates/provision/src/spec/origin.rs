@@ -67,7 +67,7 @@ impl Spec {
         // The first member of a group is its file system.
         let has_service = |index: &usize| group(index).is_some_and(|group| group.all("primitive").len() > 1);
         let candidates: Vec<_> = (0..self.volumes.len()).filter(is_open).filter(has_service).collect();
-        let address = service.address.and_then(|net| cib.resource_of_address(net.address));
+        let address = service.address.and_then(|net| cib.resource_of_address(net.addr()));
         let own: Vec<_> =
             address.into_iter().chain(service.all_units().filter_map(|unit| cib.resource_of_unit(unit))).collect();
         let has_own = |index: &&usize| {

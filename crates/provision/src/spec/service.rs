@@ -2,9 +2,12 @@
 
 use std::path::Path;
 
+use ipnet::IpNet;
+
 use super::check::{Checker, is_system_path, position_among, remaining_nodes};
 use super::objection::is_system_state;
-use super::{DataSource, Net, Secret, Service, ServiceKind};
+use super::with_prefix;
+use super::{DataSource, Secret, Service, ServiceKind};
 use crate::draft::{Draft, ServiceDraft};
 use crate::input::{quoted, value};
 use crate::kinds::Kind;
@@ -15,7 +18,7 @@ impl Service {
         let key = |name: &str| format!("service.{index}.{name}");
         let address = draft.address.as_ref().and_then(|text| checker.read(&key("address"), text, "an IP address", net));
         if let Some(net) = address {
-            checker.check_unique(&key("address"), "address", net.address);
+            checker.check_unique(&key("address"), "address", net.addr());
         }
         let kind = draft.kind.as_ref().and_then(|text| checker.read(&key("kind"), text, "a kind", kind));
         let name = draft.name.as_ref().and_then(|text| checker.name(&key("name"), text));
@@ -79,7 +82,7 @@ impl Service {
         self.clients = named.collect();
         self.has_named_clients = !draft.clients.is_empty();
         if !self.has_named_clients {
-            self.clients.extend(self.address.map(Net::network));
+            self.clients.extend(self.address.map(|net| net.trunc()));
         }
     }
 
@@ -129,21 +132,21 @@ impl Service {
     }
 }
 
-fn net(text: &str) -> Result<Net, String> {
+fn net(text: &str) -> Result<IpNet, String> {
     match value::address_with_prefix(text)? {
-        (address, Some(prefix)) => Ok(Net { address, prefix }),
+        (address, Some(prefix)) => Ok(with_prefix(address, prefix)),
         (address, None) => Err(format!("prefix length missing: write for example `{address}/24`")),
     }
 }
 
 /// A network, or one machine. An address with a shorter prefix could mean either.
-fn network(text: &str) -> Result<Net, String> {
+fn network(text: &str) -> Result<IpNet, String> {
     let (address, prefix) = value::address_with_prefix(text)?;
-    let net = Net { address, prefix: prefix.unwrap_or(if address.is_ipv4() { 32 } else { 128 }) };
-    if net.network() == net {
+    let net = prefix.map_or(address.into(), |prefix| with_prefix(address, prefix));
+    if net.trunc() == net {
         Ok(net)
     } else {
-        Err(format!("write `{}` for the network, or `{address}` for this machine alone", net.network()))
+        Err(format!("write `{}` for the network, or `{address}` for this machine alone", net.trunc()))
     }
 }
 

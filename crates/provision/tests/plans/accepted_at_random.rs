@@ -3,9 +3,10 @@
 use std::cell::Cell;
 
 use hatui_base::wire::Argv;
-use hatui_provision::spec::{Net, Spec};
+use hatui_provision::spec::Spec;
 use hatui_provision::{Address, Disk, Facts, Input, Job, Unit, plan};
 use hatui_test_harness::{Sandbox, require_command};
+use ipnet::IpNet;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::TestRunner;
@@ -65,7 +66,7 @@ fn machines(spec: &Spec) -> Facts {
         let card = |address| Address {
             device: "eth1".to_owned(),
             mac: format!("52:54:00:00:01:0{at}"),
-            net: Net { address, prefix: 24 },
+            net: IpNet::new(address, 24).unwrap(),
         };
         machine.addresses.extend(spec.nodes[at].link.map(card));
         let units = spec.volumes.iter().flat_map(|volume| &volume.service.units);

@@ -5,11 +5,12 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use hatui_base::wire::{Argv, Stamp};
-use hatui_provision::spec::{Net, Service, Spec, Value};
+use hatui_provision::spec::{Service, Spec, Value};
 use hatui_provision::{
     ExpectedDisk, Facts, Input, Job, Machine, Probe, Unit, facts_argv, host_argv, plan, read_host, read_machine,
 };
 use hatui_test_harness::{Sandbox, require_command};
+use ipnet::IpNet;
 
 use crate::support::fixtures::{blank, existing, facts, libvirt_spec};
 use crate::support::in_sandbox::{InSandbox as _, NONCE, argv_with_input_size};
@@ -268,7 +269,7 @@ fn a_node_reports_its_cluster() {
     let mut spec = Spec { fencing: None, ..existing() };
     (spec.nodes[0].name, spec.nodes[1].name) = ("localhost".to_owned(), "no-such-name.invalid".to_owned());
     spec.volumes[0].service = Service {
-        address: Net::parse("127.0.0.1/8"),
+        address: "127.0.0.1/8".parse::<IpNet>().ok(),
         packages: vec!["bash".to_owned(), "libstdc++6".to_owned()],
         ..Service::default()
     };
@@ -598,7 +599,8 @@ fn mount_point_is_refused_unless_it_is_missing_or_empty() {
     ] {
         sandbox.shell(change);
         let mut machines = [blank(&spec, 0), blank(&spec, 1)];
-        machines[0].details = sandbox.facts_within(Some(&spec), 10).details;
+        let read = sandbox.facts_within(Some(&spec), 10);
+        (machines[0].paths, machines[0].directories) = (read.paths, read.directories);
         let checks = plan(&spec, &facts(machines)).checks;
         let found = checks.iter().find_map(|check| check.what.strip_prefix("/run/point ")?.split(':').next());
         assert_eq!(found, refusal, "{change}");

@@ -37,6 +37,7 @@ fn lost(spec: &Spec, running: Option<bool>) -> Facts {
                     cluster,
                     host_key,
                     disks: [("vdb".to_owned(), "ha-node-1-store.qcow2".to_owned())].into(),
+                    ..Domain::default()
                 },
             );
             for volume in ["ha-node-1.qcow2", "ha-node-1-store.qcow2"] {

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use hatui_base::wire::Argv;
-use hatui_provision::spec::{Net, Secret, Spec, Value};
+use hatui_provision::spec::{Secret, Spec, Value};
 use hatui_provision::{Domain, Facts, File, Input, Job, Machine, MachineId, Phase, Plan, Probe, Step, plan};
+use ipnet::IpNet;
 
 use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
@@ -219,6 +220,7 @@ fn on_libvirt(spec: &Spec) -> Facts {
             cluster: Some(spec.name.clone()),
             host_key: "ssh-ed25519 AAAA".to_owned(),
             disks: [("vdb".to_owned(), format!("{}-store.qcow2", node.name))].into(),
+            ..Domain::default()
         };
         host.domains.insert(node.name.clone(), domain);
         host.volumes.insert(format!("{}.qcow2", node.name), 20 << 30);
@@ -419,7 +421,7 @@ const REFUSED: [(&str, Change); 18] = [
     ("RHEL", |_, machine| (machine.system, machine.version) = ("rhel".to_owned(), "8.10".to_owned())),
     ("no root", |_, machine| machine.is_root = false),
     ("other host name", |_, machine| "localhost".clone_into(&mut machine.name)),
-    ("address translation", |_, machine| machine.addresses[0].net.address = "10.0.2.15".parse().unwrap()),
+    ("address translation", |_, machine| machine.addresses[0].net = "10.0.2.15/24".parse().unwrap()),
     ("cloned machine", |_, machine| machine.id = "0".repeat(32)),
     ("cloned network card", |_, machine| "52:54:00:00:00:00".clone_into(&mut machine.addresses[0].mac)),
     ("other system", |_, machine| "13".clone_into(&mut machine.version)),
@@ -463,7 +465,7 @@ const REPORTED: [(&str, Change); 11] = [
         machine.packages.insert("apparmor".to_owned(), "3.0.8-3".to_owned());
     }),
     ("udpu", |spec, _| spec.corosync.udpu = true),
-    ("service address elsewhere", |spec, _| spec.volumes[0].service.address = Net::parse("10.7.7.7/24")),
+    ("service address elsewhere", |spec, _| spec.volumes[0].service.address = "10.7.7.7/24".parse::<IpNet>().ok()),
     ("automatic upgrades", |_, machine| {
         machine.packages.insert("unattended-upgrades".to_owned(), "2.9.1".to_owned());
     }),
@@ -514,7 +516,7 @@ fn both_links_in_one_network_are_reported() {
         let link = link.parse().unwrap();
         spec.nodes[at].link = Some(link);
         let mut second = machine(&mut facts, at).addresses[0].clone();
-        (second.net.address, second.mac) = (link, format!("52:54:00:00:01:0{at}"));
+        (second.net, second.mac) = (IpNet::new(link, 24).unwrap(), format!("52:54:00:00:01:0{at}"));
         machine(&mut facts, at).addresses.push(second);
     }
     golden("system-links", describe(&plan(&spec, &facts)));

@@ -53,7 +53,7 @@ pub(in super::super) fn header(world: &World, partition: &SimPartition) -> Eleme
     let (at, client, origin) =
         (ctime(partition.change.at), &partition.change.client, world.name(partition.change.origin));
     let admin_epoch = partition.admin_epoch;
-    let dc = partition.dc.map(|dc| format!(" dc-uuid='{}'", dc + 1)).unwrap_or_default();
+    let dc = partition.dc.map_or_default(|dc| format!(" dc-uuid='{}'", dc + 1));
     let text = format!(
         "<cib validate-with='pacemaker-3.9' admin_epoch='{admin_epoch}' epoch='{epoch}' num_updates='{updates}' \
          cib-last-written='{at}' update-origin='{origin}' update-client='{client}' update-user='root' \

@@ -53,7 +53,7 @@ pub(super) fn rc_text(rc: u8) -> &'static str {
 /// The `target-role` of a resource, if it is set.
 fn target_role(top: &Element, member: &Element) -> String {
     let role = member.pair("target-role").or_else(|| top.pair("target-role"));
-    role.map(|role| format!(" target_role='{role}'")).unwrap_or_default()
+    role.map_or_default(|role| format!(" target_role='{role}'"))
 }
 
 /// The sections of the document for a partition.

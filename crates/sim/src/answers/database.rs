@@ -1,4 +1,4 @@
-//! The answer of a simulated PostgreSQL to `hatui-database`. Its standbys stream asynchronously, and nothing crashes it.
+//! The answer of a simulated PostgreSQL to `hatui-database`. Its replicas stream asynchronously, and nothing crashes it.
 
 use core::fmt::Write as _;
 

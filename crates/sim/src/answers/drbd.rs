@@ -263,7 +263,7 @@ fn peer_device(disk: &SimDrbd, end: usize, peer: usize) -> Object {
         replication = replication(disk, end, peer),
         data = peer_disk(disk, end, peer),
         suspended = suspended(disk, end, peer),
-        done = done.map(|done| format!("done:{done:.2}")).unwrap_or_default(),
+        done = done.map_or_default(|done| format!("done:{done:.2}")),
         received = known.received,
         sent = known.sent,
         missing = out_of_sync(disk, end, peer),

@@ -147,7 +147,7 @@ fn all_data_returns_after_a_power_cut_also_to_a_blank_disk() {
 #[test]
 fn without_a_dead_node_only_the_volume_with_quorum_starts() {
     let mut bench = outage();
-    assert!("KAbc".chars().all(|key| bench.sim.inject_outage(key)));
+    "KAbc".chars().for_each(|key| bench.fault(key));
     bench.wait(15_000);
     bench.start_stacks(&[NODE_2, NODE_3]);
     assert_eq!(bench.sim.write_everywhere().iter().map(|write| write.volume).collect::<Vec<_>>(), [FILES]);
@@ -186,7 +186,7 @@ fn start_over_a_mount_by_hand_gets_the_node_fenced() {
         assert!(bench.succeeds(NODE_1, "crm_attribute -t crm_config -n stop-all-resources -v true"));
         bench.wait(30_000);
         bench.cycle_power();
-        assert!(keys.chars().all(|key| bench.sim.inject_outage(key)));
+        keys.chars().for_each(|key| bench.fault(key));
         bench.start_stacks(&[NODE_1, NODE_2, NODE_3]);
         assert_eq!(bench.sim.world.fencings.iter().map(|fencing| fencing.target).collect::<Vec<_>>(), fenced);
     }

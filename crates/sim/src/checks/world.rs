@@ -104,7 +104,7 @@ impl Bench {
     }
 
     pub(crate) fn fault(&mut self, key: char) {
-        let offers = self.sim.faults();
+        let offers = self.sim.fault_menu();
         let offer = offers.iter().find(|offer| offer.key == key);
         let offer = offer.unwrap_or_else(|| panic!("no fault on {key}: {offers:?}"));
         self.sim.inject(&offer.fault.clone());
@@ -430,7 +430,7 @@ fn powered_off_node_refuses_commands_and_loses_streams() {
     bench.wait(200);
     assert_eq!(bench.exit(feed), Some(Exit::Lost));
     let (_, exit) = bench.run("ha-node-1", &["true"]);
-    assert_eq!(exit, Exit::NotStarted("connect to host ha-node-1 port 22: No route to host".to_owned()));
+    assert_eq!(exit, Exit::NotStarted("connect to host ha-node-1 port 22: No route to host".into()));
 }
 
 #[test]
@@ -460,8 +460,8 @@ fn the_same_seed_and_calls_give_the_same_bytes() {
         bench.wait(15_000);
         bench.outputs
     };
-    assert!(play(5) == play(5));
-    assert!(play(5) != play(6));
+    assert_eq!(play(5), play(5));
+    assert_ne!(play(5), play(6));
 }
 
 #[test]
@@ -487,7 +487,7 @@ fn output_is_independent_of_time_step() {
         (0..12_000 / step).for_each(|_| bench.wait(step));
         bench.outputs
     };
-    assert!(play(10) == play(12_000));
+    assert_eq!(play(10), play(12_000));
 }
 
 #[test]

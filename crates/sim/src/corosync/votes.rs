@@ -95,7 +95,7 @@ impl World {
         let sides = members.iter().map(|node| {
             self.partition_of(*node).map_or((false, self.configured_votes()), |side| (side.quorate, side.votes))
         });
-        sides.max_by_key(|(quorate, votes)| (*quorate, votes.expected)).map(|(_, votes)| votes).unwrap_or_default()
+        sides.max_by_key(|(quorate, votes)| (*quorate, votes.expected)).map_or_default(|(_, votes)| votes)
     }
 
     /// Decides on quorum. The expected votes rise to those present, and a qdevice counts there even if it does not vote.

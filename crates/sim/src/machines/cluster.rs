@@ -75,7 +75,7 @@ impl SimMachine {
         let node = nodes.iter().find(|node| node.get("ring0_addr").parse().is_ok_and(is_own));
         let node = node.ok_or("No valid name found for local host")?;
         let totem = file.all("totem").next().ok_or("No totem section")?;
-        let key = self.files.get("/etc/corosync/authkey").map(|file| file.content.clone()).unwrap_or_default();
+        let key = self.files.get("/etc/corosync/authkey").map_or_default(|file| file.content.clone());
         let is_encrypted = !matches!(totem.get("crypto_cipher"), "" | "none");
         if is_encrypted && key.len() < 128 {
             return Err(

@@ -67,7 +67,7 @@ impl SimHost {
         let disks = &mut self.domains.get_mut(*args.first()?)?.disks;
         match (verb, args) {
             ("attach-disk", [_, path, device, "--subdriver", "qcow2", "--serial", serial, "--persistent"]) => {
-                let volume = Some(*path).filter(|_| disks.iter().all(|[own, ..]| own != device))?;
+                let volume = disks.iter().all(|[own, ..]| own != device).then_some(*path)?;
                 let size = self.volumes.get(volume)?.size;
                 disks.push([device, volume, serial].map(str::to_owned));
                 Some(SimDisk { file: volume.to_owned(), ..SimDisk::new("", serial, size) })

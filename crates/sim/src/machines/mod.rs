@@ -257,7 +257,9 @@ impl SimulatedMachines {
                 let output = self.run_tool(at, args, input);
                 (Exit::Code(output.code), output)
             }
-            _ => (Exit::NotStarted(format!("connect to {hostname}: No route to host")), CommandOutput::default()),
+            _ => {
+                (Exit::NotStarted(format!("connect to {hostname}: No route to host").into()), CommandOutput::default())
+            }
         };
         self.settle();
         self.write_record();

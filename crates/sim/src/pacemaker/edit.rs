@@ -288,9 +288,7 @@ fn set_parameter(cib: &mut Element, rsc: &str, name: &str, value: Option<&str>) 
     let set = element.child_mut("instance_attributes");
     EditResult::changed(match value {
         Some(value) => format!("Set '{rsc}' option: id={} name={name} value={value}\n", put(set, name, value)),
-        None => {
-            take(set, name).map(|pair| format!("Deleted '{rsc}' option: id={pair} name={name}\n")).unwrap_or_default()
-        }
+        None => take(set, name).map_or_default(|pair| format!("Deleted '{rsc}' option: id={pair} name={name}\n")),
     })
 }
 

@@ -82,7 +82,7 @@ fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) 
     let (task, rsc) = (parts.next().ok_or_else(bad)?, parts.next().ok_or_else(bad)?);
     let rc: i32 = rc.parse().map_err(|_| bad())?;
     modifications.children.push(Element::new("inject_spec", &[("spec", spec)]));
-    let agent = cib.find_id(rsc).map(Element::agent).unwrap_or_default();
+    let agent = cib.find_id(rsc).map_or_default(Element::agent);
     let state = state(cib, node).ok_or(AssumptionError::NoSuchNode)?;
     let id = state.id().to_owned();
     let attributes = [

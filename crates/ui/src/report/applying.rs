@@ -3,7 +3,6 @@
 use core::time::Duration;
 use std::fmt::Write as _;
 
-use super::provision::short_description;
 use crate::model::Text;
 use crate::model::units::format_seconds;
 use crate::provision::Apply;
@@ -25,7 +24,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
             let _ = write!(
                 line,
                 "{}: {} (usually {})",
-                short_description(spec, current.step),
+                current.step.work.as_str(),
                 format_seconds(took),
                 format_seconds(usual)
             );

@@ -3,8 +3,9 @@
 use core::time::Duration;
 
 use super::lines;
+use crate::model::Text;
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::Severity;
-use crate::model::{Text, Verdict};
 use crate::session::{ClusterFigures, Session, final_headline, is_unreachable};
 use crate::text::{Line, cut};
 
@@ -87,7 +88,7 @@ fn performance_data(session: &Session, options: &CheckOptions) -> String {
     let (cluster, figures) = (session.live(), ClusterFigures::of(session));
     let number = |value: Option<usize>| value.map_or_else(|| "U".to_owned(), |value| value.to_string());
     let findings = |severity| cluster.counted_findings().filter(|finding| finding.severity == severity).count();
-    let nodes = figures.nodes.map(|nodes| format!(";{nodes}")).unwrap_or_default();
+    let nodes = figures.nodes.map_or_default(|nodes| format!(";{nodes}"));
     let mut values = vec![
         format!("nodes_online={};;;0{nodes}", number(figures.nodes_online)),
         format!("quorum={};;;0;1", number(figures.quorum.map(usize::from))),

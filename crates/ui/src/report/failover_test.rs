@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::provision::{checks_json, checks_text, clean, level};
 use crate::model::claim::ClaimWord;
 use crate::model::units::{count, millis};
-use crate::provision::TestPart;
+use crate::provision::failover_test::TestPart;
 use crate::provision::failover_test::client::ClientResult;
 use crate::provision::failover_test::{FailoverTest, PassedTest};
 use crate::provision::spec::Spec;

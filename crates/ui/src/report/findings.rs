@@ -65,7 +65,7 @@ pub(super) fn others(context: &PageContext<'_>, page: &mut PageBuilder) {
     let at_top: Vec<usize> =
         explanation.iter().flat_map(IncidentExplanation::top).filter_map(|entry| entry.finding).collect();
     let top = headline(cluster, context.now);
-    let steps = explanation.as_ref().map(|own| rendered(cluster, &own.steps_at_top())).unwrap_or_default();
+    let steps = explanation.as_ref().map_or_default(|own| rendered(cluster, &own.steps_at_top()));
     let mut printed: Vec<Text> =
         told.iter().flat_map(|position| cluster.findings()[*position].fix()).chain(steps).collect();
     let mut has_heading = false;

@@ -2,8 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::exit_code;
-use crate::model::Verdict;
+use crate::model::claim::Verdict;
 use crate::session::ClusterSummary;
 use crate::text::clock::rfc3339;
 use crate::text::{Line, list_lines};
@@ -22,7 +21,7 @@ pub fn json(summaries: &[ClusterSummary]) -> String {
             "name": summary.name,
             "at": summary.at.map(rfc3339),
             "verdict": summary.verdict,
-            "exit_code": exit_code(summary.verdict),
+            "exit_code": summary.verdict.exit_code(),
             "headline": summary.headline,
             "figures": summary.figures,
         })
@@ -30,7 +29,7 @@ pub fn json(summaries: &[ClusterSummary]) -> String {
     let all = json!({
         "hatui_clusters": 1,
         "verdict": worst(summaries),
-        "exit_code": exit_code(worst(summaries)),
+        "exit_code": worst(summaries).exit_code(),
         "clusters": summaries.iter().map(cluster).collect::<Value>(),
     });
     format!("{all:#}\n")

@@ -1,4 +1,4 @@
-//! The output of the subcommands: text, JSON (`docs/reference/json`) and exit codes.
+//! The output of the subcommands: text and JSON (`docs/reference/json`).
 //!
 //! Pure: a cluster and a time in, text out. Unknown facts are printed as unknown, never omitted.
 
@@ -11,7 +11,6 @@ pub mod config;
 mod current;
 pub mod drill;
 mod events;
-mod exit;
 mod failover;
 pub mod failover_test;
 mod findings;
@@ -39,7 +38,6 @@ mod whatif;
 mod why;
 
 pub use events::{event_lines, events_json};
-pub use exit::exit_code;
 pub(crate) use failover_test::passed_lines;
 pub use json::{VERSION, json};
 pub use json_error::JsonError;
@@ -51,7 +49,6 @@ pub(crate) use overview::overview_with_machines;
 pub use overview::{connection_lines, overview_lines};
 pub use plan::{plan_json, plan_lines, warning_lines};
 pub(crate) use provision::check_lines;
-pub(crate) use provision::short_description;
 pub use section::StatusSection;
 pub use short::{fitted_status_lines, short_status_lines};
 pub use text::status_lines;

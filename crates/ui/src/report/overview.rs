@@ -5,14 +5,12 @@ use std::collections::BTreeSet;
 use super::completion::diff_lines;
 use super::provision::{check_lines, disk_text, headline, text};
 use crate::model::Text;
-use crate::model::phrases::NOT_FORECAST;
 use crate::model::units::count;
 use crate::provision::complete::Outline;
+use crate::provision::failover_test::failover_test_estimate;
 use crate::provision::platforms::ListedMachine;
 use crate::provision::spec::{Node, Spec, Value, Volume};
-use crate::provision::{
-    Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate, is_new_machine,
-};
+use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, is_new_machine};
 use crate::text::{Line, Tone};
 
 /// The width of the labels.
@@ -45,9 +43,8 @@ pub(crate) fn overview_with_machines(
         lines.push(Line::default());
         let with_effect = |effect| plan.steps.iter().filter(move |step| step.effect() == Some(effect));
         let described = |effect| with_effect(effect).map(with_disk).collect::<Vec<_>>();
-        let downtimes = checks.extract_if(.., |check| {
-            check.level == Level::Downtime || (check.level == Level::Warning && check.what.starts_with(NOT_FORECAST))
-        });
+        let downtimes = checks
+            .extract_if(.., |check| check.level == Level::Downtime || plan.unknown_downtime.as_ref() == Some(check));
         let downtimes =
             downtimes.map(|check| check.node.map_or(check.what.clone(), |node| format!("{node}: {}", check.what)));
         let test = tests_failover.then(|| "the new service, by its failover test: nodes are powered off".to_owned());
@@ -59,7 +56,7 @@ pub(crate) fn overview_with_machines(
         if plan.steps.iter().any(Step::asks_fence_device) {
             row(&mut lines, "fences", Tone::Plain, &plugs(spec, listed));
         }
-        let changes = spec.completion().map(|_| Outline::of(spec, facts).changes).unwrap_or_default();
+        let changes = spec.completion().map_or_default(|_| Outline::of(spec, facts).changes);
         if !changes.is_empty() {
             let texts: Vec<String> = changes.into_iter().map(|change| change.what).collect();
             row(&mut lines, "changes", Tone::Plain, &texts);
@@ -112,7 +109,7 @@ fn row(lines: &mut Vec<Line>, label: &str, tone: Tone, items: &[String]) {
     for (index, item) in items.iter().enumerate() {
         let label = if index == 0 { format!("{label}:") } else { String::new() };
         let tone = if item == NOTHING { Tone::Good } else { tone };
-        lines.push(Line::of(Tone::Accent, format!("{label:LABEL$}")).and(tone, Text::new(item).to_string()));
+        lines.push(Line::of(Tone::Label, format!("{label:LABEL$}")).and(tone, Text::new(item).to_string()));
     }
 }
 
@@ -137,7 +134,7 @@ fn made(spec: &Spec, facts: &Facts, plan: &Plan) -> Vec<String> {
     let mut items = Vec::new();
     let is_built = plan.steps.iter().any(|step| step.phase == Phase::Service);
     let new = spec.nodes.iter().filter(|node| is_built && is_new_machine(spec, facts, node));
-    let system = Medium::of(spec, facts).title().map(|title| format!(", with {title}")).unwrap_or_default();
+    let system = Medium::of(spec, facts).title().map_or_default(|title| format!(", with {title}"));
     items.extend(new.map(|node| format!("the machine {} at {}{system}", node.name, node.address)));
     let module = spec.module.as_ref().filter(|_| plan.steps.iter().any(Step::builds_drbd));
     items.extend(module.map(|module| format!("the module DRBD {}, built from source", module.version)));

@@ -8,7 +8,6 @@ use super::JsonError;
 use crate::action::Danger;
 use crate::action::plan::{ActionPlan, ActionStep, StepNode, Undo};
 use crate::action::review::SummaryLevel;
-use crate::app::actions::{CurrentAction, Stage};
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
 use crate::model::claim::Claim;
@@ -17,6 +16,7 @@ use crate::model::tools::listing::ConfigDifference;
 use crate::model::units::millis;
 use crate::model::{Change, Finding, Simulation};
 use crate::session::Session;
+use crate::session::actions::{CurrentAction, Stage};
 use crate::situation::remark::{Remark, RemarkLevel};
 use crate::text::{Line, Tone};
 
@@ -103,7 +103,7 @@ fn forecast_json(forecast: &Forecast) -> Value {
 fn verdict_json(current: &CurrentAction) -> Option<Value> {
     let Stage::Over { verdict, course, .. } = &current.stage else { return None };
     let outage = course.as_ref();
-    let now = outage.map(|outage| outage.ended.unwrap_or(outage.began + verdict.took)).unwrap_or_default();
+    let now = outage.map_or_default(|outage| outage.ended.unwrap_or(outage.began + verdict.took));
     let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
         let down = downtime.span(now.max(downtime.from.latest));
         json!({ "service": id, "least_ms": millis(down.least()), "most_ms": millis(down.most()) })
@@ -160,7 +160,7 @@ pub fn plan_json(session: &Session, error: Option<JsonError<'_>>) -> String {
         "refused": refused,
         "danger": confirmation.map(|confirmation| confirmation.danger.word()),
         "confirm": confirmation.filter(|required| required.danger > Danger::Confirm).map(|required| &required.name),
-        "consequences": plan.filter(|plan| !plan.refused()).map(ActionPlan::consequences).unwrap_or_default(),
+        "consequences": plan.filter(|plan| !plan.refused()).map_or_default(ActionPlan::consequences),
         "remarks": remarks().map(remark).collect::<Value>(),
         "commands": plan
             .into_iter()

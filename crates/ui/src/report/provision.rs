@@ -8,10 +8,11 @@ use similar::TextDiff;
 use super::JsonError;
 use crate::model::Text;
 use crate::model::units::{count, format_seconds, millis, size};
+use crate::provision::failover_test::failover_test_estimate;
 use crate::provision::spec::Spec;
 use crate::provision::{
-    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect,
-    failover_test_estimate, install_hint, signature, without_plain_secrets,
+    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect, install_hint,
+    signature, without_plain_secrets,
 };
 use crate::text::{Line, Tone};
 
@@ -60,11 +61,14 @@ pub fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec
             }
             for step in steps {
                 let tone = if let Job::Erase(expected, _) = &step.job { disk_effect(expected).0 } else { Tone::Plain };
-                put(&mut lines, tone, &format!("    {}", short_description(spec, step)));
-                for (tone, text) in job_lines(spec, facts, step) {
-                    if details || tone != Tone::Dim {
-                        put(&mut lines, tone, &format!("      {text}"));
+                put(&mut lines, tone, &format!("    {}", step.work.as_str()));
+                if details {
+                    for text in job_lines(spec, facts, step) {
+                        put(&mut lines, Tone::Dim, &format!("      {text}"));
                     }
+                }
+                if let Job::Erase(expected, _) = &step.job {
+                    put(&mut lines, tone, &format!("      {}", disk_effect(expected).1));
                 }
             }
         }
@@ -153,12 +157,6 @@ fn share_a_line(one: &Check, other: &Check) -> bool {
         && (one.level, &one.what, &one.fix) == (other.level, &other.what, &other.fix)
 }
 
-/// The description of a step without the name of its machine.
-pub(crate) fn short_description<'a>(spec: &Spec, step: &'a Step) -> &'a str {
-    let stripped = step.description.strip_prefix(step.place.name(spec)).and_then(|rest| rest.strip_prefix(": "));
-    stripped.unwrap_or(&step.description)
-}
-
 pub(super) fn level(level: Level) -> &'static str {
     match level {
         Level::Unread => "unreadable",
@@ -171,8 +169,8 @@ pub(super) fn level(level: Level) -> &'static str {
     }
 }
 
-/// The command of a step, or its file as a diff. What it does to a disk is not dim.
-fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
+/// The command of a step, or its file as a diff.
+fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<String> {
     let mut lines = match &step.job {
         Job::Run(argv, _) | Job::Erase(_, argv) => vec![format!("$ {argv}")],
         Job::Install(packages) => vec![format!("$ {}", install_hint(packages))],
@@ -194,10 +192,6 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
         }
         (_, Input::Text(input)) => lines.extend(shortened(indented(&without_plain_secrets(input)))),
         (_, Input::Hidden(_) | Input::Secret(_)) => lines.push("(secret content)".to_owned()),
-    }
-    let mut lines: Vec<_> = lines.into_iter().map(|line| (Tone::Dim, line)).collect();
-    if let Job::Erase(expected, _) = &step.job {
-        lines.push(disk_effect(expected));
     }
     lines
 }

@@ -10,12 +10,11 @@ use crate::model::{NodeName, Text};
 use crate::pages::patching::{client_text, headline, interruption, node_state, title};
 use crate::sequence::drill::requests::ClientPause;
 use crate::sequence::rolling::client::ClientStanding;
-use crate::sequence::rolling::record::CommandState;
+use crate::sequence::rolling::record::{CommandState, NodeStage};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::session::Session;
 use crate::situation::Switch;
 use crate::situation::gaps::NotWhole;
-use crate::text::Tone;
 use crate::text::clock::{rfc3339, time, unseen_text};
 
 const VERSION: u32 = 1;
@@ -87,7 +86,7 @@ fn pauses_text(pauses: &[ClientPause]) -> Option<String> {
 fn summary_row(session: &Session, patching: &Patching, node: &NodeName) -> SummaryRow {
     let or = |text: String, other: &str| if text.is_empty() { other.to_owned() } else { text };
     let announced = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
-    let (tone, happened) = node_state(patching, node, session.live());
+    let (_, happened) = node_state(patching, node, session.live());
     let (announced, turn) = (joined(announced.map(|one| interruption(one, patching)), "; "), patching.turns.get(node));
     let measured = turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text);
     // A service can fail each request while the cluster reports it as running.
@@ -96,7 +95,9 @@ fn summary_row(session: &Session, patching: &Patching, node: &NodeName) -> Summa
     let is_measured = turn.is_some_and(|turn| !turn.began_in_outage);
     let downtime = or(downtimes, if is_measured && announced.is_empty() { "none" } else { "not measured" });
     let expected = or(announced, &patching.without_interruption(node));
-    SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
+    let is_in_turn = matches!(&patching.phase, PatchPhase::Working(current, _) if current == node);
+    let is_as_expected = patching.stage_of(node) == NodeStage::Done && !is_in_turn;
+    SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected }
 }
 
 pub fn rolling_json(session: &Session, context: &RecordContext, error: Option<JsonError<'_>>) -> String {
@@ -188,7 +189,7 @@ pub fn gate_json(session: &Session, node: Option<&str>, missing: Option<&NotWhol
         "cluster": session.title(),
         "node": node,
         "open": missing.is_none(),
-        "obstacles": missing.map(NotWhole::texts).unwrap_or_default(),
+        "obstacles": missing.map_or_default(NotWhole::texts),
         "gaps": run_record::gaps_json(missing.map_or(&[], NotWhole::gaps)),
         "claim": claim,
         "exit_code": claim.exit_code(),

@@ -186,7 +186,7 @@ pub(super) fn circumstances(
 ) -> Vec<RecordRow> {
     let offset = session.utc_offset_s();
     let (start, end) = (time(began, offset), time(session.now(), offset));
-    let operator = operator.map(|operator| format!(", run by {operator}")).unwrap_or_default();
+    let operator = operator.map_or_default(|operator| format!(", run by {operator}"));
     let mut rows = vec![
         row("time", format!("{} {start} to {end} {}", date(began, offset), zone(offset))),
         row("hatui", format!("{}{operator}", env!("CARGO_PKG_VERSION"))),

@@ -319,7 +319,7 @@ fn copies(context: &PageContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolum
 
 fn resync(resync: &Resync) -> String {
     let what = if resync.verify { "verify" } else { "resync" };
-    let done = resync.done.map_or_else(|| "progress unknown".to_owned(), units::percent);
+    let done = resync.done.map_or_else(|| "progress unknown".to_owned(), |done| done.to_string());
     let left =
         resync.left_kib.map_or_else(|| "amount left unknown".to_owned(), |left| format!("{} left", units::size(left)));
     let rate = resync.rate_kib_s.map_or_else(|| "rate unknown".to_owned(), units::rate);

@@ -10,8 +10,9 @@ use super::JsonError;
 use super::plan::changes_to_json;
 use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{
-    Answer, AnswerClaims, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
+    Answer, AnswerClaims, Matrix, MatrixRow, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
+use crate::model::claim::Verdict;
 use crate::model::units::millis;
 use crate::pages::matrix::{self, MatrixPlace};
 use crate::session::{QueryKind, Session};
@@ -62,7 +63,7 @@ fn answer_json(session: &Session, matrix: &Matrix, row: &MatrixRow) -> Value {
     json!({
         "question": question_json(&row.question),
         "words": row.question.title(),
-        "outlook": answer.map_or(Outlook::Unknown, |answer| answer.outlook).word(),
+        "outlook": answer.map_or(Verdict::Unknown, |answer| answer.outlook).outlook(),
         "headline": answer.map(|answer| answer.headline(&claim)),
         "claim": claim,
         "quorum_kept": answer.and_then(|answer| answer.quorum),
@@ -70,14 +71,14 @@ fn answer_json(session: &Session, matrix: &Matrix, row: &MatrixRow) -> Value {
             .map(|(node, action, why)| json!({ "node": node, "how": action, "why": why }))
             .collect::<Value>(),
         "services": all().flat_map(|answer| &answer.services).map(service).collect::<Value>(),
-        "stays_down": answer.map(Answer::stays_down).unwrap_or_default(),
+        "stays_down": answer.map_or_default(Answer::stays_down),
         "interrupted": interrupted
             .map(|(id, parts)| json!({ "service": id, "last": session.last_downtime(&parts) }))
             .collect::<Value>(),
         "reasons": reasons
-            .map(|reason| json!({ "weight": reason.level.word(), "words": reason.description, "helps": reason.helps }))
+            .map(|reason| json!({ "weight": reason.level.outlook(), "words": reason.description, "helps": reason.helps }))
             .collect::<Value>(),
-        "changes": changes_to_json(answer.map(|answer| answer.changes.as_slice()).unwrap_or_default()),
+        "changes": changes_to_json(answer.map_or_default(|answer| answer.changes.as_slice())),
         "time": answer.and_then(|answer| time_json(answer, &claims, session)),
         "budget_ms": answer.and_then(|answer| answer.budget).map(millis),
         "cib": answer.and_then(|answer| answer.revision).map(|version| version.to_string()),
@@ -107,18 +108,18 @@ fn time_json(answer: &Answer, claims: &AnswerClaims, session: &Session) -> Optio
 pub fn what_if_json(session: &Session, kind: Result<QueryKind, JsonError<'_>>) -> String {
     let query = kind.ok().and_then(|kind| session.queries().of(kind));
     let matrix = query.map(|query| &query.matrix);
-    let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
+    let outlook = matrix.map_or(Verdict::Unknown, Matrix::outlook);
     let json = json!({
         "hatui-what-if": WHAT_IF_VERSION,
         "title": session.title(),
         "simulated": session.is_simulated(),
-        "outlook": outlook.word(),
+        "outlook": outlook.outlook(),
         "exit_code": outlook.exit_code(),
         "complete": matrix.map(Matrix::progress).is_some_and(|(done, total)| done == total),
         "asked": query.and_then(|query| query.node.as_ref()),
         "cib": matrix.and_then(Matrix::revision).map(|version| version.to_string()),
         "configuration_changed": matrix.is_some_and(Matrix::has_moved),
-        "busy": matrix.map(Matrix::busy).unwrap_or_default(),
+        "busy": matrix.map_or_default(Matrix::busy),
         "answers": matrix.into_iter().flat_map(|all| all.rows().iter().map(|row| answer_json(session, all, row))).collect::<Value>(),
         "error": kind.err(),
     });
@@ -133,7 +134,7 @@ pub fn what_if_lines(session: &Session, kind: QueryKind, width: usize, layout: C
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
     let mut worst_first: Vec<_> = rows.iter().enumerate().collect();
-    worst_first.sort_by_key(|(_, row)| Reverse(row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook)));
+    worst_first.sort_by_key(|(_, row)| Reverse(row.answer.as_ref().map_or(Verdict::Unknown, |answer| answer.outlook)));
     let context = crate::pages::context(session);
     let pages = match kind {
         QueryKind::Reboots => vec![matrix::reboots(session, &context, width, layout)],
@@ -146,10 +147,10 @@ pub fn what_if_lines(session: &Session, kind: QueryKind, width: usize, layout: C
         lines.extend(page.lines);
     }
     let answers = rows.iter().filter_map(|row| row.answer.as_ref()).filter(|_| is_grid);
-    for answer in answers.filter(|answer| answer.outlook > Outlook::Fine) {
+    for answer in answers.filter(|answer| answer.outlook > Verdict::Healthy) {
         lines.push(Line::default());
-        lines.push(Line::plain(format!("{}: {}", answer.question.title(), answer.outlook.word())));
-        let reasons = answer.reasons.iter().filter(|reason| reason.level > Outlook::Fine);
+        lines.push(Line::plain(format!("{}: {}", answer.question.title(), answer.outlook.outlook())));
+        let reasons = answer.reasons.iter().filter(|reason| reason.level > Verdict::Healthy);
         lines.extend(reasons.map(|reason| Line::plain(format!("  {}", reason.description))));
     }
     lines

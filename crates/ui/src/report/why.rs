@@ -111,7 +111,7 @@ pub fn why_json(session: &Session, scope: &ExplanationScope, error: Option<JsonE
         "causes": why.into_iter().flat_map(|why| &why.causes).map(link).collect::<Value>(),
         "nodes": why.into_iter().flat_map(|why| &why.nodes).map(|place| on_node(session.live(), place)).collect::<Value>(),
         "errors": why.map(|why| errors_about(session.live(), why, session.now())).map(|all| super::json::machines::errors(&all)).unwrap_or(json!([])),
-        "settings": explanation.map(|explanation| explanation.settings.as_slice()).unwrap_or_default(),
+        "settings": explanation.map_or_default(|explanation| explanation.settings.as_slice()),
         "error": error,
     });
     format!("{json:#}\n")
@@ -121,8 +121,7 @@ pub fn why_json(session: &Session, scope: &ExplanationScope, error: Option<JsonE
 pub fn why_lines(session: &Session, width: usize, layout: CommandLayout) -> Vec<Line> {
     session
         .explanation()
-        .map(|_| crate::pages::why::page(session, &crate::pages::context(session), width, layout))
-        .unwrap_or_default()
+        .map_or_default(|_| crate::pages::why::page(session, &crate::pages::context(session), width, layout))
         .lines
 }
 

@@ -28,7 +28,10 @@ fn ansi_style(style: Style) -> anstyle::Style {
     let effects = Effects::new()
         .set(Effects::BOLD, style.add_modifier.contains(Modifier::BOLD))
         .set(Effects::DIMMED, style.add_modifier.contains(Modifier::DIM));
-    anstyle::Style::new().effects(effects).fg_color(style.fg.and_then(ansi_colour)).bg_color(style.bg.and_then(ansi_colour))
+    anstyle::Style::new()
+        .effects(effects)
+        .fg_color(style.fg.and_then(ansi_colour))
+        .bg_color(style.bg.and_then(ansi_colour))
 }
 
 fn ansi_colour(colour: Color) -> Option<anstyle::Color> {

@@ -7,9 +7,11 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
 use super::{symbols, tabs};
+use crate::model::Cluster;
+use crate::model::Rule;
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::Severity;
 use crate::model::cluster::headline::verdict_word;
-use crate::model::{Rule, Verdict};
 use crate::session::ClusterKind;
 use crate::text::{Line, Tone, clock, first_fitting};
 
@@ -22,12 +24,15 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     tabs::draw(buffer, area, scene);
 }
 
+/// Whether the cluster is healthy, and no service moves.
+fn is_healthy_and_still(cluster: &Cluster) -> bool {
+    cluster.verdict() == Verdict::Healthy && cluster.moving_services().is_empty()
+}
+
 /// The only line that an audience gets: the name, and whether all this is real.
 fn title_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let mut title = Line::of(Tone::Title, format!(" {}  ", name(scene)));
-    if symbols::of_cluster(scene.cluster).0 == Tone::Good
-        && scene.app.session.running_figure(scene.app.shown_at()).is_none()
-    {
+    if is_healthy_and_still(scene.cluster) && scene.app.session.running_figure(scene.app.shown_at()).is_none() {
         title = title.and(Tone::Good, verdict_word(scene.cluster));
     }
     put_line(buffer, area, &title, scene);
@@ -101,6 +106,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         _ => format!(" {} ", clock::time(scene.app.session.now(), scene.utc_offset_s)),
     };
     let banners = banners(scene, short);
+    let mut is_calm = false;
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
     } else if scene.cluster.is_stopped_as_planned() {
@@ -110,6 +116,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     } else if is_only_in_maintenance(scene) {
         (Tone::Accent, symbols::INACTIVE, "MAINTENANCE", scene.app.headline())
     } else {
+        is_calm = is_healthy_and_still(scene.cluster);
         let (tone, sign) = symbols::of_cluster(scene.cluster);
         (tone, sign, verdict_word(scene.cluster), scene.app.headline())
     };
@@ -122,11 +129,11 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let start = name.joined(badge).then(" ");
     let room = room.saturating_sub(start.columns() + 1);
     // A problem matters more than the time of day.
-    if short && tone != Tone::Good && width(&text) + width(&clock) > room {
+    if short && !is_calm && width(&text) + width(&clock) > room {
         clock.clear();
     }
     let room = room.saturating_sub(width(&clock));
-    let mut of_service = if tone == Tone::Good { scene.app.service_headlines() } else { Vec::new() };
+    let mut of_service = if is_calm { scene.app.service_headlines() } else { Vec::new() };
     of_service.extend(of_service.last().map(|shortest| scene.shortener().with_short_names(shortest)));
     let headline = first_fitting(of_service, room).unwrap_or_else(|| scene.shortener().fill(&text, room));
     let right = u16::try_from(banners_width + width(&clock)).unwrap_or(area.width).min(area.width);

@@ -7,7 +7,7 @@ use super::panes;
 use super::widgets::time_chart::MIN_CHART_HEIGHT;
 use crate::app::screen::MIN_SIZE;
 use crate::app::{App, Pane, Row};
-use crate::model::Verdict;
+use crate::model::claim::Verdict;
 
 /// From this width on, the panes are in two columns, with the findings below both.
 const SIDE_BY_SIDE: u16 = 100;

@@ -6,7 +6,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::symbols::border;
 
-use crate::model::Verdict;
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::Severity;
 use crate::text::Tone;
 use crate::text::ascii::to_ascii;

@@ -123,7 +123,7 @@ impl Theme {
         let bold = style.add_modifier(Modifier::BOLD);
         let Some(palette) = self.palette() else {
             return match tone {
-                Tone::Plain | Tone::Good | Tone::Accent => style,
+                Tone::Plain | Tone::Good | Tone::Accent | Tone::Label => style,
                 Tone::Dim => style.add_modifier(Modifier::DIM),
                 Tone::Title | Tone::Key | Tone::Warn => bold,
                 Tone::Bad => bold.add_modifier(Modifier::UNDERLINED),
@@ -140,7 +140,7 @@ impl Theme {
             Tone::Good => style.fg(palette.good),
             Tone::Warn => style.fg(palette.warn),
             Tone::Bad => bold.fg(palette.bad),
-            Tone::Accent => style.fg(palette.accent),
+            Tone::Accent | Tone::Label => style.fg(palette.accent),
             Tone::Differs => bold.fg(palette.differs.0).bg(palette.differs.1),
         }
     }

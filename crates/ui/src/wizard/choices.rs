@@ -2,6 +2,8 @@
 
 use core::net::IpAddr;
 
+use ipnet::IpNet;
+
 use super::Wizard;
 use super::answers::{CERTIFICATE, EXISTING_SERVERS, NEW_MACHINES, OWN_UNITS};
 use super::fencing::BOARD_AGENTS;
@@ -9,7 +11,7 @@ use super::fields::Field;
 use crate::app::form::{ChoiceRisk, FieldChoice};
 use crate::model::units::{joined, size};
 use crate::provision::draft::DrbdDraft;
-use crate::provision::spec::{Net, ServiceKind};
+use crate::provision::spec::ServiceKind;
 use crate::provision::survey::{HostNetwork, PoolMedium, is_iso};
 use crate::provision::{Disk, DrbdWay, Machine, MachineId, Medium};
 
@@ -114,11 +116,11 @@ impl Wizard {
     }
 
     /// The network of the nodes, as an address of the libvirt host or of the first server.
-    pub(super) fn network(&self) -> Option<Net> {
+    pub(super) fn network(&self) -> Option<IpNet> {
         let found = self.found.as_ref()?;
         let Some(machines) = &found.spec.machines else {
             let first = self.node_address(0)?;
-            return self.machine(0)?.addresses.iter().map(|own| own.net).find(|net| net.contains(first));
+            return self.machine(0)?.addresses.iter().map(|own| own.net).find(|net| net.contains(&first));
         };
         let name = Field::Network.get(&self.draft);
         let addresses = if machines.network == name {
@@ -126,7 +128,7 @@ impl Wizard {
         } else {
             &self.survey.networks.iter().find(|network| network.name == name)?.addresses
         };
-        addresses.iter().find(|net| net.address.is_ipv4()).copied()
+        addresses.iter().find(|net| net.addr().is_ipv4()).copied()
     }
 
     /// Free addresses for a node or for the service, near those of the nodes.
@@ -137,13 +139,13 @@ impl Wizard {
             nodes.clone().map(Field::NodeAddress).chain([Field::ServiceAddress]).filter(|other| *other != field);
         let mut used: Vec<IpAddr> = others.filter_map(|other| address_of(&other.get(&self.draft))).collect();
         let cards = nodes.clone().filter_map(|index| self.machine(index)).flat_map(|machine| &machine.addresses);
-        used.extend(cards.map(|card| card.net.address));
+        used.extend(cards.map(|card| card.net.addr()));
         let start = match field.node() {
             Some(index) => self.node_address(index),
             None => nodes.filter_map(|index| self.node_address(index)).max(),
         };
-        let suffix = if field.node().is_some() { String::new() } else { format!("/{}", network.prefix) };
-        (self.survey.free_addresses(network, start.unwrap_or(network.address)))
+        let suffix = if field.node().is_some() { String::new() } else { format!("/{}", network.prefix_len()) };
+        (self.survey.free_addresses(network, start.unwrap_or(network.addr())))
             .filter(|address| !used.contains(address))
             .take(MAX_ADDRESSES)
             .map(|address| format!("{address}{suffix}"))
@@ -155,21 +157,19 @@ impl Wizard {
         let Some(found) = self.found.as_ref().filter(|found| found.spec.hosts().len() == 1) else { return Vec::new() };
         let of_host = found.facts.host(0).into_iter().flat_map(|host| host.network.iter().copied());
         let mut networks = self.network().filter(|_| !self.is_completing()).into_iter().chain(of_host);
-        let Some(own) = networks.find(|net| self.node_address(0).is_some_and(|node| net.contains(node))) else {
+        let Some(own) = networks.find(|net| self.node_address(0).is_some_and(|node| net.contains(&node))) else {
             return Vec::new();
         };
         let none = FieldChoice { label: "none".to_owned(), ..FieldChoice::default() };
-        vec![none, FieldChoice::new(own.address.to_string(), "the libvirt host")]
+        vec![none, FieldChoice::new(own.addr().to_string(), "the libvirt host")]
     }
 
     /// The addresses of a server outside the network of the first link.
     fn link_choices(&self, index: usize) -> Vec<FieldChoice> {
         let cards = self.machine(index).into_iter().flat_map(|machine| &machine.addresses);
         let mut choices: Vec<_> = cards
-            .filter(|card| self.node_address(index).is_some_and(|first| !card.net.contains(first)))
-            .map(|card| {
-                FieldChoice::new(card.net.address.to_string(), format!("{}, {}", card.device, card.net.network()))
-            })
+            .filter(|card| self.node_address(index).is_some_and(|first| !card.net.contains(&first)))
+            .map(|card| FieldChoice::new(card.net.addr().to_string(), format!("{}, {}", card.device, card.net.trunc())))
             .collect();
         if !choices.is_empty() {
             choices.push(FieldChoice { label: "none".to_owned(), ..FieldChoice::default() });
@@ -240,7 +240,7 @@ fn network_choice(network: &HostNetwork) -> FieldChoice {
             ..FieldChoice::new(&network.name, "the host has no address in it")
         };
     }
-    FieldChoice::new(&network.name, joined(network.addresses.iter().map(|net| net.network()), ", "))
+    FieldChoice::new(&network.name, joined(network.addresses.iter().map(ipnet::IpNet::trunc), ", "))
 }
 
 fn disk_choice(disk: &Disk) -> FieldChoice {

@@ -151,7 +151,7 @@ impl Wizard {
     pub(super) fn fill_in_present_state(&self, picture: &mut ClusterPicture) {
         let Some(state) = &self.completion else { return };
         for (index, node) in picture.nodes.iter_mut().enumerate() {
-            let copy = self.machine(index).map(|machine| machine.replica(&picture.volume)).unwrap_or_default();
+            let copy = self.machine(index).map_or_default(|machine| machine.replica(&picture.volume));
             node.machine.state = PartState::Answered;
             node.address.state = PartState::Answered;
             node.is_primary = copy.is_primary();

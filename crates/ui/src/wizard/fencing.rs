@@ -88,7 +88,7 @@ impl Field {
 impl Wizard {
     /// `None`: hatui's own fencing over a libvirt host, or another agent.
     fn platform(&self) -> Option<&'static Platform> {
-        let boards = Some(Platform::ipmi()).filter(|_| self.draft.fencing.is_some() && !self.fencing.has_other_agent);
+        let boards = (self.draft.fencing.is_some() && !self.fencing.has_other_agent).then_some(Platform::ipmi());
         platform_of(&self.draft).filter(|platform| *platform != Platform::ipmi()).or(boards)
     }
 

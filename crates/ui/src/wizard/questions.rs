@@ -53,9 +53,9 @@ impl Wizard {
         let Ok(address) = Field::ServiceAddress.get(&self.draft).parse::<IpAddr>() else { return };
         let cards = self.machine(0).into_iter().flat_map(|machine| &machine.addresses);
         if let Some(net) =
-            self.network().into_iter().chain(cards.map(|card| card.net)).find(|net| net.contains(address))
+            self.network().into_iter().chain(cards.map(|card| card.net)).find(|net| net.contains(&address))
         {
-            Field::ServiceAddress.set(&mut self.draft, &format!("{address}/{}", net.prefix));
+            Field::ServiceAddress.set(&mut self.draft, &format!("{address}/{}", net.prefix_len()));
         }
     }
 
@@ -291,7 +291,7 @@ impl Wizard {
     /// The checks about the answers of the open page.
     pub(super) fn checks_here(&self) -> impl Iterator<Item = &Check> {
         let section = match self.page {
-            WizardPage::Machines => Some(Section::Machines).filter(|_| !self.asks_for_kind),
+            WizardPage::Machines => (!self.asks_for_kind).then_some(Section::Machines),
             WizardPage::Network => Some(Section::Network),
             WizardPage::Storage => Some(Section::Storage),
             WizardPage::Service => Some(Section::Service),

@@ -2,11 +2,13 @@
 
 use core::net::IpAddr;
 
+use ipnet::IpNet;
+
 use super::fields::Field;
 use super::{Wizard, WizardPage};
 use crate::app::form::ChoiceRisk;
 use crate::provision::Medium;
-use crate::provision::spec::{Net, ServiceKind};
+use crate::provision::spec::ServiceKind;
 
 impl Wizard {
     /// Proposes values that fit the reports and the other answers.
@@ -40,7 +42,8 @@ impl Wizard {
         // The network stands in its field, so that the next Enter confirms it.
         let kind = ServiceKind::named(&Field::Service.get(&self.draft));
         if kind.is_some_and(ServiceKind::restricts_clients) && self.is_unanswered(WizardPage::Service, Field::Clients) {
-            let network = Net::parse(&Field::ServiceAddress.get(&self.draft)).map(|net| net.network().to_string());
+            let network =
+                Field::ServiceAddress.get(&self.draft).parse::<IpNet>().ok().map(|net| net.trunc().to_string());
             Field::Clients.set(&mut self.draft, &network.unwrap_or_default());
         }
     }
@@ -62,7 +65,7 @@ impl Wizard {
             return;
         }
         // virt-install also makes a pool of the folder of each ISO.
-        let usual = self.found.as_ref().and_then(|found| found.facts.host(0)?.details.usual_pool.clone());
+        let usual = self.found.as_ref().and_then(|found| found.facts.host(0)?.usual_pool.clone());
         let mut choices = self.choices(field);
         choices.retain(|choice| choice.risk == ChoiceRisk::Harmless);
         let of_images = choices.iter().find(|choice| field == Field::Pool && Some(&choice.value) == usual.as_ref());
@@ -96,7 +99,7 @@ impl Wizard {
             let exists = host.is_some_and(|host| host.domains.contains_key(&self.draft.nodes[index].name));
             let is_stranded = self.typed.contains(&Field::Network)
                 && !self.typed.contains(&field)
-                && self.network().zip(self.node_address(index)).is_some_and(|(network, own)| !network.contains(own));
+                && self.network().zip(self.node_address(index)).is_some_and(|(network, own)| !network.contains(&own));
             // While one address is typed, the others stay.
             let is_open = self.is_unanswered(WizardPage::Network, field) && !self.form.is_typing();
             if !exists
@@ -130,13 +133,13 @@ impl Wizard {
     /// The addresses of all servers in a network that is not that of the first link.
     fn second_network(&self) -> Option<Vec<IpAddr>> {
         let first_link = self.node_address(0)?;
-        let mut others = self.machine(0)?.addresses.iter().map(|own| own.net).filter(|net| !net.contains(first_link));
+        let mut others = self.machine(0)?.addresses.iter().map(|own| own.net).filter(|net| !net.contains(&first_link));
         others.find_map(|network| {
             let mut links = Vec::new();
             for index in 0..self.draft.nodes.len() {
-                let mut addresses = self.machine(index)?.addresses.iter().map(|own| own.net.address);
+                let mut addresses = self.machine(index)?.addresses.iter().map(|own| own.net.addr());
                 // Bridges for virtual machines and containers have the same address on each host.
-                links.push(addresses.find(|own| network.contains(*own) && !links.contains(own))?);
+                links.push(addresses.find(|own| network.contains(own) && !links.contains(own))?);
             }
             Some(links)
         })

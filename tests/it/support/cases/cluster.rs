@@ -204,12 +204,13 @@ impl NodeData {
             Observed::Versions(versions),
         ];
         observed.extend(self.options.clone().map(Observed::Options));
-        observed.extend(self.locations.clone().map(Observed::Locations));
-        if !self.orders.is_empty() {
-            observed.push(Observed::Relations(Relations { orders: self.orders.clone(), ..Relations::default() }));
+        if self.locations.is_some() || !self.orders.is_empty() {
+            let relations = Relations { orders: self.orders.clone(), ..Relations::default() };
+            observed.push(Observed::Constraints { locations: self.locations.clone().unwrap_or_default(), relations });
         }
-        observed.extend(self.token.map(Observed::Token));
-        observed.push(Observed::Timers(TotemTimers { consensus: None, ping_timeout: self.ping_timeout }));
+        if let Some(token) = self.token {
+            observed.push(Observed::Timers(TotemTimers { token, consensus: None, ping_timeout: self.ping_timeout }));
+        }
         observed.extend(self.ahead_ms.map(Observed::Clock));
         observed.extend(self.drbd_service.as_deref().map(|word| Observed::DrbdService(text(word))));
         observed.extend(

@@ -343,7 +343,7 @@ pub(crate) fn connection_error(kind: &str) -> ConnectionError {
         "TimedOut" => ConnectionErrorKind::TimedOut,
         other => panic!("no such trouble: {other}"),
     };
-    ConnectionError { kind, cause: text("the tool's own words"), hint: text("") }
+    ConnectionError { kind, cause: text("the tool's own words"), hint: text(""), obstacle: None }
 }
 
 /// `connected`, `lost KIND`, `refused KIND`.

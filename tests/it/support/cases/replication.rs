@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use hatui_base::wire::Stamp;
+use hatui_model::model::Progress;
 use hatui_model::model::*;
 
 use super::situation::{Drbd, Report};
@@ -89,7 +90,7 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
             disk: change.peer_disk.as_deref().map(Into::into),
             client: None,
             resync_suspended: change.held_by.as_ref().map(texts),
-            done: change.done,
+            done: change.done.map(Progress::from_hundredths),
             out_of_sync_kib: change.out_of_sync,
             rate_kib_s: change.rate,
             eta_s: change.eta,
@@ -106,5 +107,5 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
         };
         resource.peers.insert(peer_id, peer);
     }
-    status.update(DrbdStatus { resources: BTreeMap::from([(name, resource)]) });
+    status.update(DrbdStatus { resources: BTreeMap::from([(name, resource)]), values: Vec::new() });
 }

@@ -8,7 +8,7 @@ use crate::situation::command::native;
 /// Removes constraints.
 pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
-    draft.name = ids.first().map(ToString::to_string).unwrap_or_default();
+    draft.name = ids.first().map_or_default(ToString::to_string);
     let Some(locations) = situation.locations() else {
         draft.refuse("constraints unknown", Fix::advice("wait until a node reports them"));
         return draft.finish(Undo::No(String::new()));

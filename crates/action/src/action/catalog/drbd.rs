@@ -53,6 +53,7 @@ pub(super) fn require_connection(draft: &mut PlanDraft<'_>, node: &NodeName) {
 pub(super) fn step(node: &NodeName, argv: Argv, guard: Guard, effect: Vec<Expect>) -> ActionStep {
     let description = format!("run {argv} on {node}");
     ActionStep {
+        named_node: Some(node.clone()),
         at: StepNode::Node(node.clone()),
         deadline: QUICK * 2,
         ..ActionStep::new(description, argv, guard, effect)

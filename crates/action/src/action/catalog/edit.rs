@@ -30,7 +30,7 @@ pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> 
 
     let situation = draft.situation;
     draft.about = [edit.changed.as_slice(), &edit.deleted].concat();
-    draft.name = draft.about.first().map(ToString::to_string).unwrap_or_default();
+    draft.name = draft.about.first().map_or_default(ToString::to_string);
     draft.keys = situation.keys(&draft.about.iter().collect::<Vec<_>>());
     draft.remarks.extend(edit.problems.iter().map(Remark::of_problem));
     draft.remarks.extend(edit.notes.iter().cloned());
@@ -184,7 +184,7 @@ fn add_probes(draft: &mut PlanDraft<'_>, deleted: &[&ResourceId]) {
     let Some(cib) = situation.cluster.whole_cib().filter(|_| !deleted.is_empty()) else { return };
     let present = chains(cib.configuration(), situation.cluster);
     let is_deleted = |id: &ResourceId| deleted.iter().any(|own| concerns(situation, own, id));
-    let nodes = |id: &ResourceId| situation.find(id).map(|found| found.runs_on()).unwrap_or_default();
+    let nodes = |id: &ResourceId| situation.find(id).map_or_default(|found| found.runs_on());
 
     let mut deprived = BTreeSet::new();
     for holding in present.holdings.iter().filter(|holding| is_deleted(&holding.primitive)) {

@@ -7,8 +7,9 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
     Votes, warn_of_copies,
 };
-use crate::forecast::whatif::{self, Outlook};
+use crate::forecast::whatif::{self};
 use crate::model::FenceObstacle;
+use crate::model::claim::Verdict;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix, own};
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
@@ -76,7 +77,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
                 "quorum lost without this node",
                 Fix::advice("bring more nodes online first"),
             );
-        } else if votes.reason().level == Outlook::Unknown && state.is_up() && situation.is_member(node) {
+        } else if votes.reason().level == Verdict::Unknown && state.is_up() && situation.is_member(node) {
             draft.note(format!("quorum without {node} not checked: {}", votes.why));
         }
         if matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
@@ -266,7 +267,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     warn_if_fencing_failed(&mut draft, node);
     for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node), Departure::Loss) {
         // The preview warns about the others.
-        if copies.level == Outlook::Fine {
+        if copies.level == Verdict::Healthy {
             draft.note(copies.description);
         }
     }

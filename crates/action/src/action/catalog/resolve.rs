@@ -335,6 +335,7 @@ fn promote_kept_node(
         ConfigChange::constraint(argv.clone()),
         vec![effect],
     );
+    draft.name_node(keep);
     let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
     let until = vec![promoted.clone(), Expect::Promoted(clone.clone(), discard.clone(), false), secondary];
     let leaves = format!("constraint {id} stays: {clone} is promoted on {keep} only");
@@ -379,7 +380,7 @@ fn keep_snapshots(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard
         let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
         let description = format!("keep the data of {discard} in snapshot {snapshot}");
         let guard = Guard::Holds(vec![secondary]);
-        draft.steps.push(ActionStep { description, ..step(discard, argv, guard, Vec::new()) });
+        draft.steps.push(ActionStep { description, named_node: None, ..step(discard, argv, guard, Vec::new()) });
         kept.push(format!("{}/{snapshot}", lvm.group));
     }
     kept
@@ -418,7 +419,11 @@ fn reconnect(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: S
     let connecting = Expect::DrbdConnects(name.clone(), discard.clone());
     let guard = Guard::Holds(vec![secondary, disconnected, source_ready]);
     let description = format!("discard the changes on {discard}, and connect it");
-    draft.steps.push(ActionStep { description, ..step(discard, native::drbd_discard(name), guard, vec![connecting]) });
+    draft.steps.push(ActionStep {
+        description,
+        named_node: None,
+        ..step(discard, native::drbd_discard(name), guard, vec![connecting])
+    });
     let synced = vec![
         Expect::DrbdConnected(name.clone(), discard.clone(), true),
         Expect::DrbdSynced(name.clone(), discard.clone()),

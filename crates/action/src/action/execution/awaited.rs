@@ -42,7 +42,7 @@ impl AwaitedEvents {
             let node = restart.from.as_ref().or(restart.to.as_ref());
             events.restarts.extend(node.map(|node| PlacedPrimitive::new(&restart.resource, node)));
         }
-        events.earlier_operations = situation.status().map(|status| status.operations.clone()).unwrap_or_default();
+        events.earlier_operations = situation.status().map_or_default(|status| status.operations.clone());
 
         for failure in plan.forecast.iter().flat_map(|forecast| &forecast.failures) {
             if plan.forecast.as_ref().is_some_and(|forecast| forecast.fenced.contains(&failure.node)) {

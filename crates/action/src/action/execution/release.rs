@@ -79,7 +79,7 @@ fn harm(settled: &Settled, situation: Situation<'_>) -> Option<String> {
     // To move the rest of a service that is down anyway is its recovery.
     let before = preview.first_placements()?;
     let is_whole = |change: &&Change| {
-        let parts = situation.find(&change.resource).map(|found| found.primitives()).unwrap_or_default();
+        let parts = situation.find(&change.resource).map_or_default(|found| found.primitives());
         parts
             .iter()
             .all(|part| !part.is_drbd() && before.get(&part.id).is_some_and(|on| !on.is_empty() || !part.is_enabled()))

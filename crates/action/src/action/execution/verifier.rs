@@ -142,7 +142,7 @@ impl Verifier {
         };
 
         let forecast = plan.forecast.as_deref().filter(|_| !plan.intent.stops_cluster());
-        let mut monitors = FirstMonitors::delayed_by(forecast.map(|own| own.attribute_delay).unwrap_or_default());
+        let mut monitors = FirstMonitors::delayed_by(forecast.map_or_default(|own| own.attribute_delay));
         if let Some(end) = forecast.and(preview.placements()) {
             for simulation in preview.simulation.iter().chain(&preview.cleared) {
                 monitors.add(simulation, &preview.skeleton, &end);
@@ -356,7 +356,7 @@ impl Verifier {
 
     /// Whether the cluster has reached the previewed end without some restarts, and has stayed there.
     pub(super) fn has_skipped_restarts(&self, since: Stamp, situation: Situation<'_>) -> bool {
-        let delay = self.plan.forecast.as_ref().map(|forecast| forecast.attribute_delay).unwrap_or_default();
+        let delay = self.plan.forecast.as_ref().map_or_default(|forecast| forecast.attribute_delay);
         self.events.awaits_only_restarts()
             && unreached(&self.predicted, situation).is_empty()
             && self.idle_time(since, situation.now) >= RESTART_IDLE_TIME + delay

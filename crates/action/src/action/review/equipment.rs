@@ -7,7 +7,7 @@ use crate::situation::Situation;
 use crate::situation::remark::{Consequence, Remark, RemarkLevel};
 
 pub(super) fn remarks(changes: &[&Change], situation: Situation<'_>) -> Vec<Remark> {
-    if situation.cluster.readiness().inspection.standbys.is_empty() {
+    if situation.cluster.readiness().inspection.spares.is_empty() {
         return Vec::new();
     }
     let arrivals = changes.iter().filter(|change| change.kind != ChangeKind::Stop && !change.blocked);

@@ -112,7 +112,7 @@ pub fn stored_phase_lengths(phases: &[(String, u64)], total: Duration) -> Vec<Ph
     let events: Vec<_> = steps.clone().filter_map(|(word, ms)| Some((known(word)?, at(*ms)))).collect();
     let hints = PhaseHints { noticed: time_of(NOTICED), is_in_place: time_of(SAME_NODE).is_some() };
     let end = time_of(BACK).or_else(|| steps.map(|(_, ms)| at(*ms)).max());
-    end.map(|end| phase_lengths(&events, hints, end, total)).unwrap_or_default()
+    end.map_or_default(|end| phase_lengths(&events, hints, end, total))
 }
 
 #[cfg(test)]

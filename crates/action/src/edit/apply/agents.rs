@@ -138,7 +138,7 @@ impl<'a> Editor<'a> {
         let short = closest(short_name(typed), installed.iter().copied().map(short_name));
         let similar = installed.into_iter().filter(|name| Some(short_name(name)) == short && *name != typed);
         let meant = similar.min_by_key(|name| strsim::levenshtein(name, &usual_agent_name(typed)));
-        let suggestion = meant.map(|name| format!("; did you mean {name}?")).unwrap_or_default();
+        let suggestion = meant.map_or_default(|name| format!("; did you mean {name}?"));
         Ok(RemarkMessage::unknown_name(format!("{NO_SUCH}agent: {typed}{suggestion}")))
     }
 }

@@ -21,6 +21,8 @@ pub(super) struct Editor<'a> {
     pub(super) agents: &'a Agents,
     pub(super) schema: Schema,
     is_forced: bool,
+    /// The line of the present command in its file.
+    line: Option<usize>,
     /// The ids of the new elements that are not in the document yet.
     reserved: BTreeSet<String>,
     remarks: Vec<Remark>,
@@ -33,8 +35,6 @@ pub(super) struct Editor<'a> {
 pub(super) fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<Fix>) -> EditError {
     EditError::Refused(vec![Remark::new(RemarkLevel::Refuse, message).help(fix)])
 }
-
-const OR_FORCE: &str = ", or add --force";
 
 pub(super) fn see_config() -> Fix {
     fix!["see `", shell!["config"], "`"]
@@ -49,6 +49,7 @@ impl<'a> Editor<'a> {
             agents,
             schema: Schema::of(document),
             is_forced: false,
+            line: None,
             reserved: BTreeSet::new(),
             remarks: Vec::new(),
             refusals: Vec::new(),
@@ -58,7 +59,7 @@ impl<'a> Editor<'a> {
 
     /// Applies one command. An objection does not end the work, so that one answer has those of all commands.
     pub(super) fn run(&mut self, command: &'a EditCommand) -> Checked {
-        self.is_forced = command.forced;
+        (self.is_forced, self.line) = (command.forced, command.line);
         let result = command.edits.iter().try_for_each(|edit| self.apply_in_scope(edit, command));
         match result {
             Err(EditError::Refused(reasons)) => {
@@ -178,7 +179,8 @@ impl<'a> Editor<'a> {
         if self.is_forced {
             self.warn(message.into().text, fix);
         } else {
-            self.remark(Remark::new(RemarkLevel::Refuse, message).help(fix![fix, OR_FORCE]));
+            let place = self.line.map_or_default(|line| format!(" to line {line}"));
+            self.remark(Remark::new(RemarkLevel::Refuse, message).help(fix![fix, format!(", or add --force{place}")]));
         }
     }
 
@@ -252,12 +254,7 @@ impl<'a> Editor<'a> {
 /// In a file, an unknown name is a refusal like any other, and no mistake of the command line.
 fn with_line(remark: Remark, line: Option<usize>) -> Remark {
     match line {
-        Some(line) => {
-            let fix = remark
-                .fix
-                .map(|fix| if fix.to_string().ends_with(OR_FORCE) { fix.and(format!(" to line {line}")) } else { fix });
-            Remark { kind: RemarkKind::General, text: format!("line {line}: {}", remark.text), fix, ..remark }
-        }
+        Some(line) => Remark { kind: RemarkKind::General, text: format!("line {line}: {}", remark.text), ..remark },
         None => remark,
     }
 }

@@ -94,7 +94,7 @@ pub fn apply(commands: &[EditCommand], old: &CibDocument, agents: &Agents) -> Ch
 /// Adds what follows from the new document, however that was made.
 pub(super) fn completed(mut edited: EditedCib, old: &CibDocument, agents: &Agents) -> EditedCib {
     edited.document.hide_private_parameters(agents);
-    edited.deleted = old.root().section("resources").map(|all| vanished(all, &edited.document)).unwrap_or_default();
+    edited.deleted = old.root().section("resources").map_or_default(|all| vanished(all, &edited.document));
     edited.notes.extend(dependencies::lost_needs(&edited.deleted, old, &edited.document));
     edited
 }

@@ -254,7 +254,7 @@ fn redirected<'c>(
         let names: &[&str] = if referrer.name() == "resource_ref" { &["id"] } else { &RESOURCE_ATTRIBUTES };
         let stale: Vec<_> = names.iter().filter(|name| is_old(referrer.get(name))).collect();
         let constraint = referrer.parent().and_then(CibElement::parent).filter(|outer| is_constraint(*outer));
-        let members = constraint.map(|constraint| constraint.all("resource_ref")).unwrap_or_default();
+        let members = constraint.map_or_default(|constraint| constraint.all("resource_ref"));
         let is_repeated =
             members.iter().find(|first| is_old(first.id())).is_some_and(|first| first.id() != referrer.id());
         revision = match stale[..] {

@@ -81,7 +81,7 @@ impl<'a> Editor<'a> {
     /// A name that is already set is known, because other programs keep their own meta attributes.
     fn set_known(&mut self, owner: SetOwner<'_>, known: KnownNames, values: &[Assignment]) -> Checked {
         let document = self.document();
-        let present = owner.find(&document).map(|owner| owner.resolve_all(SetKind::Meta)).unwrap_or_default();
+        let present = owner.find(&document).map_or_default(|owner| owner.resolve_all(SetKind::Meta));
         let mut values = values.to_vec();
         for value in &mut values {
             match known.kind(&value.name) {

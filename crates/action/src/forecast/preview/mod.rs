@@ -151,7 +151,7 @@ impl Preview {
 
     /// The operations of the first stage, in the order of the cluster.
     pub fn order(&self) -> Vec<String> {
-        self.simulation.as_ref().map(in_order).unwrap_or_default()
+        self.simulation.as_ref().map_or_default(in_order)
     }
 
     /// The maximum duration: the sum of all operation timeouts, and of the fencing. `None`: unknown.

@@ -289,7 +289,7 @@ impl Operations<'_> {
     /// A holder stays in spite of its constraints if it is unmanaged, or if they go with the clone that an edit removes.
     fn tied_holder(&self, holder: &DeviceHolder) -> FailureCause {
         let service = &holder.service;
-        let parts = self.situation.find(service).map(|found| found.primitives()).unwrap_or_default();
+        let parts = self.situation.find(service).map_or_default(|found| found.primitives());
         if parts.iter().all(|part| part.managed != Some(false)) {
             let reason = format!("{} does not stop first, and keeps the device open", holder.primitive);
             return FailureCause { reason: reason.into(), fix: fix!["first: ", own!["resource", "stop", service]] };

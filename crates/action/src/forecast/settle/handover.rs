@@ -39,7 +39,7 @@ pub(crate) fn withheld_scores(situation: Situation<'_>) -> Vec<WithheldScore<'_>
     withheld.chain(situation.cluster.databases().sets.iter().flat_map(|set| unelected(set, situation))).collect()
 }
 
-/// The standbys of a database whose agent scores only the winner of an election.
+/// The replicas of a database whose agent scores only the winner of an election.
 fn unelected<'a>(set: &'a CopySet, situation: Situation<'a>) -> impl Iterator<Item = WithheldScore<'a>> {
     set.copies.iter().filter(|copy| copy.awaits_election).filter_map(move |copy| {
         let primary = &set.primary()?.node;

@@ -18,7 +18,7 @@ pub(crate) fn interrupted_services<'a>(
     fenced: &BTreeSet<NodeName>,
     situation: Situation<'a>,
 ) -> Vec<&'a Item> {
-    let gone = situation.status().map(PacemakerStatus::gone_nodes).unwrap_or_default();
+    let gone = situation.status().map_or_default(PacemakerStatus::gone_nodes);
     // A guest node ends with its host.
     let mut fenced = fenced.clone();
     let has_fenced_host = |node: &&NodeName| {

@@ -4,58 +4,19 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::Question;
-use crate::model::claim::{Claim, ClaimStanding, ClaimWord};
-use crate::model::{Change, CibVersion, Fix, NodeName, ResourceId, Text, states};
+use crate::model::claim::Verdict;
+use crate::model::claim::{Claim, ClaimWord};
+use crate::model::{Change, CibVersion, Fix, NodeName, ResourceId, Text};
 use crate::situation::Situation;
 use crate::situation::headline::{Detail, Headline};
 use crate::situation::operands::list;
 
-states! {
-    /// The result, from good to bad.
-    Outlook {
-        /// All services keep running or are recovered; a reboot is safe.
-        Fine = "fine",
-        /// All services keep running or are recovered, but redundancy is reduced.
-        Degraded = "degraded",
-        /// Unknown.
-        Unknown = "unknown",
-        /// A service that runs now would stay down or lose data; a reboot is not safe.
-        Down = "down",
-    }
-}
-
-impl Outlook {
-    /// The answer to "is it safe to reboot?".
-    pub fn safe(self) -> &'static str {
-        match self {
-            Self::Fine => "yes",
-            Self::Degraded => "better wait",
-            Self::Unknown => "unknown",
-            Self::Down => "no",
-        }
-    }
-
-    /// The exit code of `hatui what-if`: 0 fine, 1 degraded, 2 down, 3 unknown.
-    pub fn exit_code(self) -> u8 {
-        self.standing().exit_code()
-    }
-
-    pub(super) fn standing(self) -> ClaimStanding {
-        match self {
-            Self::Fine => ClaimStanding::Shown,
-            Self::Degraded => ClaimStanding::Doubted,
-            Self::Unknown => ClaimStanding::Unknown,
-            Self::Down => ClaimStanding::Refuted,
-        }
-    }
-}
-
-/// A reason for the answer, with the result by this reason alone. With [`Outlook::Fine`] it is for information only.
-pub type AnswerReason = Detail<Outlook>;
+/// A reason for the answer, with the result by this reason alone. With [`Verdict::Healthy`] it is for information only.
+pub type AnswerReason = Detail<Verdict>;
 
 impl AnswerReason {
     pub(super) fn of_confined(service: &ResourceId) -> Self {
-        Self::new(Outlook::Down, format!("{service} is allowed on no other node"))
+        Self::new(Verdict::Critical, format!("{service} is allowed on no other node"))
     }
 
     /// A reason has its fix as text, so this is where it is rendered.
@@ -100,7 +61,7 @@ pub struct Answer {
     /// The question.
     pub question: Question,
     /// The result: the worst of the reasons.
-    pub outlook: Outlook,
+    pub outlook: Verdict,
     /// The nodes that would be fenced or shut down: name, action, reason.
     pub fences: Vec<(NodeName, Text, Option<Text>)>,
     /// The top-level resources, in the order of the configuration.
@@ -120,7 +81,7 @@ pub struct Answer {
 impl Answer {
     /// The worst reason, if one speaks against the answer.
     pub fn objection(&self) -> Option<&str> {
-        Headline::of(&self.reasons).filter(|worst| worst.level() > Outlook::Fine).map(Headline::text)
+        Headline::of(&self.reasons).filter(|worst| worst.level() > Verdict::Healthy).map(Headline::text)
     }
 
     /// The first line: that reason, or the claim.
@@ -141,13 +102,13 @@ impl Answer {
             self.services_down().into_iter().map(AnswerReason::of_confined).chain(self.reason_of_services()).collect();
         let mut rest = self.clone();
         rest.reasons.retain(|reason| !accepted.contains(reason));
-        rest.outlook = rest.reasons.iter().map(|reason| reason.level).max().unwrap_or(Outlook::Fine);
+        rest.outlook = rest.reasons.iter().map(|reason| reason.level).max().unwrap_or(Verdict::Healthy);
         rest
     }
 
     pub(super) fn reason_of_services(&self) -> Option<AnswerReason> {
         let down = self.services_down();
-        (!down.is_empty()).then(|| AnswerReason::new(Outlook::Down, format!("{} would stay down", list(&down))))
+        (!down.is_empty()).then(|| AnswerReason::new(Verdict::Critical, format!("{} would stay down", list(&down))))
     }
 
     /// The top-level resources that would stay down.

@@ -13,8 +13,9 @@ use super::reasons::{
     without_scheduler,
 };
 use super::takeover::{self, SimulatedLoss};
-use super::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data};
+use super::{Answer, AnswerReason, Question, ResourceOutcome, ServiceOutcome, Votes, data};
 use crate::model::claim::ClaimCondition::{Copies, Fencing, Services};
+use crate::model::claim::Verdict;
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding};
 use crate::model::tools::drbd::openers::Openers;
 use crate::model::{Item, NodeName, Placement, PreviewOutput, ResourceId, Simulation, Skeleton, Takeover};
@@ -37,7 +38,7 @@ impl Assessment {
         let claims = AnswerClaims::none(&question);
         let answer = Answer {
             question,
-            outlook: Outlook::Unknown,
+            outlook: Verdict::Unknown,
             fences: Vec::new(),
             services: roots.map(|root| ServiceOutcome { fate: fate.clone(), ..service(root, &now) }).collect(),
             changes: Vec::new(),
@@ -51,7 +52,7 @@ impl Assessment {
 
     /// The answer for a link, from the votes alone.
     pub(super) fn of_link(question: Question, situation: Situation<'_>, reasons: Vec<AnswerReason>) -> Self {
-        let is_untouched = reasons.iter().all(|reason| reason.level == Outlook::Fine);
+        let is_untouched = reasons.iter().all(|reason| reason.level == Verdict::Healthy);
         let mut grounds = Grounds::of(ClaimCondition::Quorum, reasons);
         if !is_untouched {
             return Self::blank(question, &ResourceOutcome::Unknown, situation).with(grounds);
@@ -70,7 +71,7 @@ impl Assessment {
     ) -> Self {
         let root = situation.find(id).map(|found| found.root.id());
         let mut own = Self::blank(question, &ResourceOutcome::Unknown, situation);
-        if reason.level != Outlook::Unknown {
+        if reason.level != Verdict::Unknown {
             for service in &mut own.answer.services {
                 service.fate =
                     if Some(&service.id) == root { ResourceOutcome::Down } else { ResourceOutcome::Unchanged };
@@ -83,7 +84,7 @@ impl Assessment {
     pub(super) fn unknown(question: Question, situation: Situation<'_>, why: &str) -> Self {
         let votes = Votes::without(situation, question.lost());
         let message = format!("no simulation from the cluster: {why}");
-        let mut grounds = Grounds::of(Services, vec![AnswerReason::new(Outlook::Unknown, message)]);
+        let mut grounds = Grounds::of(Services, vec![AnswerReason::new(Verdict::Unknown, message)]);
         grounds.append(without_scheduler(&question, &votes, situation));
         let mut own = Self::blank(question, &ResourceOutcome::Unknown, situation);
         own.answer.quorum = votes.kept.filter(|_| !own.answer.question.lost().is_empty());
@@ -130,8 +131,7 @@ impl Assessment {
         let forecast = preview
             .simulation
             .as_ref()
-            .map(|first| Forecast::of_first_round(first, lost, inputs, situation))
-            .unwrap_or_default();
+            .map_or_default(|first| Forecast::of_first_round(first, lost, inputs, situation));
         let loss = SimulatedLoss {
             question: &question,
             situation,
@@ -165,7 +165,7 @@ impl Assessment {
         let unmonitored = unmonitored_remote(&question, &preview.skeleton, situation);
         basis.add(
             Services,
-            unmonitored.map(|why| AnswerReason::new(Outlook::Unknown, why).help("configure a recurring monitor")),
+            unmonitored.map(|why| AnswerReason::new(Verdict::Unknown, why).help("configure a recurring monitor")),
         );
         basis.evidence.extend(situation.scheduler_doubt(question.lost()).map(|doubt| Services.not_checked(doubt)));
         let of_promotions =
@@ -192,11 +192,11 @@ impl Assessment {
         }
         grounds
             .reasons
-            .extend(simulation.troubles.iter().map(|error| AnswerReason::new(Outlook::Fine, error.to_string())));
+            .extend(simulation.troubles.iter().map(|error| AnswerReason::new(Verdict::Healthy, error.to_string())));
         claims.takeovers = takeovers;
         grounds.evidence.extend(service_evidence(&services, &claims, situation));
         let answer = Answer {
-            outlook: Outlook::Unknown,
+            outlook: Verdict::Unknown,
             fences: simulation.nodes.clone(),
             services,
             quorum: votes.kept.filter(|_| !question.lost().is_empty()),
@@ -220,7 +220,7 @@ fn withdraw_recoveries(simulation: &Simulation, services: &mut [ServiceOutcome])
             service.fate = ResourceOutcome::Unknown;
         }
     }
-    Some(AnswerReason::new(Outlook::Unknown, OpenEnd::Cyclic.description()).help(FIND_LOOP))
+    Some(AnswerReason::new(Verdict::Unknown, OpenEnd::Cyclic.description()).help(FIND_LOOP))
 }
 
 /// The whole answer says no more than that of any service.
@@ -259,7 +259,7 @@ fn service_evidence(
 
 /// A remark against a promotion as a reason. A mere warning means that the state of the copy is unknown.
 fn promotion_reason(remark: Remark, situation: Situation<'_>) -> AnswerReason {
-    let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Unknown };
+    let level = if remark.level > RemarkLevel::Warn { Verdict::Critical } else { Verdict::Unknown };
     AnswerReason::new(level, remark.text).with_fix(remark.fix.as_ref(), situation)
 }
 

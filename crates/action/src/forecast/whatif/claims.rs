@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
+use super::{Answer, AnswerReason, Question, ResourceOutcome};
 use crate::model::claim::ClaimCondition::{Copies, Equipment, Failover, Nodes, Services};
+use crate::model::claim::Verdict;
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding, ClaimWord, WritePause};
 use crate::model::{ResourceId, Takeover, Takeovers};
 use crate::situation::Situation;
@@ -131,8 +132,8 @@ impl AnswerClaims {
         Equipment.shown("no service starts on another node")
     }
 
-    pub(super) fn outlook(&self) -> Outlook {
-        let code = self.evidence.iter().map(|own| own.standing).max().map(ClaimStanding::exit_code);
-        Outlook::ALL.into_iter().find(|outlook| Some(outlook.exit_code()) == code).unwrap_or(Outlook::Unknown)
+    pub(super) fn outlook(&self) -> Verdict {
+        let worst = self.evidence.iter().map(|evidence| evidence.standing).max();
+        worst.map_or(Verdict::Unknown, ClaimStanding::verdict)
     }
 }

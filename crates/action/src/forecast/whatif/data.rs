@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use super::super::preview::losses::effect_remark;
 use super::claims::Grounds;
-use super::{AnswerReason, Outlook, Question};
+use super::{AnswerReason, Question};
 use crate::forecast::settle::Forecast;
+use crate::model::claim::Verdict;
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding, WritePause};
 use crate::model::cluster::copies::changes::{DataEffectKind, InstanceMoves};
 use crate::model::tools::copies::profiles::Election;
@@ -30,7 +31,7 @@ pub(super) fn grounds_without(situation: Situation<'_>, lost: &[NodeName], depar
         situation.cluster.databases().sets.iter().flat_map(|set| database_reasons(set, lost, departure, situation))
     {
         // A note on a database shows nothing: `evidence_by_service` does.
-        if reason.level == Outlook::Fine {
+        if reason.level == Verdict::Healthy {
             grounds.reasons.push(reason);
         } else {
             grounds.add(ClaimCondition::Copies, [reason]);
@@ -77,7 +78,7 @@ pub(super) fn emptied_by(question: &Question, forecast: &Forecast, situation: Si
     let effects = situation.cluster.data_effects(set, &forecast.moves_of(set, Some(node))).into_iter();
     let losses =
         effects.filter(|effect| effect.kind == DataEffectKind::Emptied).map(|effect| effect_remark(set, effect));
-    losses.map(|loss| AnswerReason::new(Outlook::Down, loss.text).with_fix(loss.fix.as_ref(), situation)).collect()
+    losses.map(|loss| AnswerReason::new(Verdict::Critical, loss.text).with_fix(loss.fix.as_ref(), situation)).collect()
 }
 
 /// The services that need one of these volumes, with its name.
@@ -104,7 +105,7 @@ pub(super) fn discards_after_split(situation: Situation<'_>) -> Vec<AnswerReason
         let policy = situation.cluster.discarding_policy(&replica.name);
         if let Some(policy) = policy.filter(|_| !replica.policies.values().all(is_guarded)) {
             let message = format!("DRBD can then discard the writes to {} of one side ({policy})", replica.name);
-            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("set that policy to disconnect"));
+            reasons.push(AnswerReason::new(Verdict::Degraded, message).help("set that policy to disconnect"));
         }
     }
     reasons
@@ -138,7 +139,7 @@ fn database_reasons(
     let mut reasons = Vec::new();
     for effect in situation.cluster.data_effects(set, &moves) {
         let remark = effect_remark(set, effect);
-        let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Fine };
+        let level = if remark.level > RemarkLevel::Warn { Verdict::Critical } else { Verdict::Healthy };
         reasons.push(AnswerReason::new(level, remark.text).with_fix(remark.fix.as_ref(), situation));
     }
     if set.profile.election == Election::All || set.odd_shape.is_some() {
@@ -148,15 +149,15 @@ fn database_reasons(
     let (name, is_hit) = (&set.name, lost.contains(&primary.node));
 
     let (gone, left): (Vec<&DataCopy>, Vec<&DataCopy>) =
-        set.copies.iter().filter(|copy| copy.role == CopyRole::Standby).partition(|copy| lost.contains(&copy.node));
+        set.copies.iter().filter(|copy| copy.role == CopyRole::Replica).partition(|copy| lost.contains(&copy.node));
     let follows = |copy: &&DataCopy| !copy.state.is_bad();
     if !is_hit && gone.iter().any(follows) && !left.is_empty() && !left.iter().any(follows) {
         reasons
-            .push(AnswerReason::new(Outlook::Degraded, format!("no standby of {name} that replicates would be left")));
+            .push(AnswerReason::new(Verdict::Degraded, format!("no replica of {name} that replicates would be left")));
     }
     for copy in left.into_iter().filter(|copy| is_hit && copy.veto.is_none()) {
         let loss = loss_of(set, copy, departure);
-        reasons.push(AnswerReason::new(Outlook::Fine, format!("if {name} is promoted on {}: {loss}", copy.node)));
+        reasons.push(AnswerReason::new(Verdict::Healthy, format!("if {name} is promoted on {}: {loss}", copy.node)));
     }
     reasons
 }
@@ -171,7 +172,7 @@ fn drbd_reasons(situation: Situation<'_>, lost: &[NodeName], departure: Departur
     let replicas = &situation.cluster.state().replicas;
     if replicas.is_empty() && situation.primitives().any(Primitive::is_drbd) {
         let message = "state of the DRBD copies unknown";
-        return vec![AnswerReason::new(Outlook::Unknown, message)];
+        return vec![AnswerReason::new(Verdict::Unknown, message)];
     }
     replicas
         .iter()
@@ -188,7 +189,7 @@ fn replica_reasons(leaving: LeavingCopies<'_>) -> Vec<AnswerReason> {
         reasons.extend(volume_reasons(&name, replica, volume, leaving.nodes));
         let shortage = leaving.shortage_of(volume);
         reasons.extend(shortage.map(|shortage| {
-            AnswerReason::new(Outlook::Down, shortage).with_fix(Some(&leaving.fix()), leaving.situation)
+            AnswerReason::new(Verdict::Critical, shortage).with_fix(Some(&leaving.fix()), leaving.situation)
         }));
     }
     reasons
@@ -205,16 +206,17 @@ fn volume_reasons(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost
     match left.current.as_slice() {
         [] if rest.iter().any(|copy| copy.disk.is_none()) => {
             let message = format!("state of the remaining copies of {name} unknown");
-            reasons.push(AnswerReason::new(Outlook::Unknown, message));
+            reasons.push(AnswerReason::new(Verdict::Unknown, message));
         }
         [] if !left.maybe_old.is_empty() => {
             let message =
                 format!("remaining copies of {name} are not connected and may be outdated: {}", list(&left.maybe_old));
-            reasons
-                .push(AnswerReason::new(Outlook::Down, message).help("connect them and wait until they are UpToDate"));
+            reasons.push(
+                AnswerReason::new(Verdict::Critical, message).help("connect them and wait until they are UpToDate"),
+            );
         }
         [] if rest.is_empty() => {
-            reasons.push(AnswerReason::new(Outlook::Down, format!("no copy of {name} would be left")));
+            reasons.push(AnswerReason::new(Verdict::Critical, format!("no copy of {name} would be left")));
         }
         [] => {
             let describe = |copy: &&crate::model::VolumeCopy| {
@@ -222,14 +224,14 @@ fn volume_reasons(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost
             };
             let states: Vec<String> = rest.iter().map(describe).collect();
             let message = format!("no UpToDate copy of {name} would be left ({})", list(&states));
-            reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
+            reasons.push(AnswerReason::new(Verdict::Critical, message).help("wait until another copy is UpToDate"));
         }
         [one] => {
-            reasons.push(AnswerReason::new(Outlook::Fine, format!("1 UpToDate copy of {name} left: {one}")));
+            reasons.push(AnswerReason::new(Verdict::Healthy, format!("1 UpToDate copy of {name} left: {one}")));
         }
         more => {
             let message = format!("{} UpToDate copies of {name} left: {}", more.len(), list(more));
-            reasons.push(AnswerReason::new(Outlook::Fine, message));
+            reasons.push(AnswerReason::new(Verdict::Healthy, message));
         }
     }
     for resync in volume.resyncs() {
@@ -241,7 +243,7 @@ fn volume_reasons(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost
                 resync.target,
                 progress_suffix(resync)
             );
-            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
+            reasons.push(AnswerReason::new(Verdict::Degraded, message).help("wait for the resync"));
         }
     }
     reasons

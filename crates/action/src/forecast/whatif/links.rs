@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{AnswerReason, Assessment, Outlook, Question, takeover, votes};
+use super::{AnswerReason, Assessment, Question, takeover, votes};
+use crate::model::claim::Verdict;
 use crate::model::{NodeName, Remedy, fix, shell};
 use crate::situation::Situation;
 use crate::situation::operands::list;
@@ -13,7 +14,7 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Assessment {
     let rows = &situation.cluster.state().links;
     if rows.is_empty() {
         let message = "Corosync links unknown";
-        return Assessment::of_link(question, situation, vec![AnswerReason::new(Outlook::Unknown, message)]);
+        return Assessment::of_link(question, situation, vec![AnswerReason::new(Verdict::Unknown, message)]);
     }
     let mut left: BTreeMap<(&NodeName, &NodeName), Vec<u32>> = BTreeMap::new();
     for row in rows {
@@ -28,9 +29,11 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Assessment {
         match connected.as_slice() {
             [] => broken.push((*a, *b)),
             [one] => {
-                reasons.push(AnswerReason::new(Outlook::Fine, format!("{a} and {b}: only link {one} left")));
+                reasons.push(AnswerReason::new(Verdict::Healthy, format!("{a} and {b}: only link {one} left")));
             }
-            more => reasons.push(AnswerReason::new(Outlook::Fine, format!("{a} and {b}: links {} left", list(more)))),
+            more => {
+                reasons.push(AnswerReason::new(Verdict::Healthy, format!("{a} and {b}: links {} left", list(more))));
+            }
         }
     }
     let mut kept = Some(true);
@@ -38,7 +41,7 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Assessment {
         for (a, b) in &broken {
             let message = format!("{a} and {b}: no link left");
             reasons.push(
-                AnswerReason::new(Outlook::Degraded, message)
+                AnswerReason::new(Verdict::Degraded, message)
                     .help(situation.cluster.render(&fix!["repair another link first, see ", Remedy::Pane("quorum")])),
             );
         }
@@ -73,7 +76,7 @@ fn connected_groups(nodes: &BTreeSet<&NodeName>, joined: &[(&NodeName, &NodeName
 fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<AnswerReason>, Option<bool>) {
     if parts.len() < 2 {
         let message = "Corosync needs a link between every pair: unknown which nodes would stay together";
-        return (vec![AnswerReason::new(Outlook::Unknown, message)], None);
+        return (vec![AnswerReason::new(Verdict::Unknown, message)], None);
     }
     let mut reasons = Vec::new();
     let sides = votes::sides(situation, parts);
@@ -83,7 +86,7 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Answer
             Some(false) => format!("{side} would be a partition without quorum: it stops its services or is fenced"),
             None => format!("{side} would be a partition, quorum unknown: {}", votes.why),
         };
-        reasons.push(AnswerReason::new(Outlook::Degraded, message));
+        reasons.push(AnswerReason::new(Verdict::Degraded, message));
     }
     let quorate = parts.iter().zip(&sides).filter(|(_, (_, votes))| votes.kept == Some(true));
     let quorate: Vec<&Vec<NodeName>> = quorate.map(|(part, _)| part).collect();
@@ -91,7 +94,7 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Answer
     let consequence = if situation.cluster.ignores_quorum() {
         split_reason(parts, &parts.iter().collect::<Vec<_>>(), situation)
     } else if is_unknown {
-        AnswerReason::new(Outlook::Unknown, "the cluster splits: unknown whether any partition keeps quorum")
+        AnswerReason::new(Verdict::Unknown, "the cluster splits: unknown whether any partition keeps quorum")
     } else {
         split_reason(parts, &quorate, situation)
     };
@@ -109,27 +112,29 @@ fn split_reason(parts: &[Vec<NodeName>], active: &[&Vec<NodeName>], situation: S
         .collect();
     match (active, obstacles.as_deref()) {
         ([], _) => {
-            AnswerReason::new(Outlook::Down, "the cluster splits, and no partition keeps quorum: all services stop")
+            AnswerReason::new(Verdict::Critical, "the cluster splits, and no partition keeps quorum: all services stop")
         }
         ([_], _) if !has_fencing => {
-            AnswerReason::new(Outlook::Degraded, "the cluster splits without fencing: services may run twice")
+            AnswerReason::new(Verdict::Degraded, "the cluster splits without fencing: services may run twice")
                 .help("configure fencing")
         }
-        _ if !has_fencing => AnswerReason::new(Outlook::Down, "the cluster splits without fencing: services run twice")
-            .help("configure fencing"),
+        _ if !has_fencing => {
+            AnswerReason::new(Verdict::Critical, "the cluster splits without fencing: services run twice")
+                .help("configure fencing")
+        }
         (_, Some([obstacle, ..])) => AnswerReason {
             description: format!("the cluster splits, and nothing is recovered: {}", obstacle.description),
-            ..takeover::as_reason(obstacle, Outlook::Down, situation)
+            ..takeover::as_reason(obstacle, Verdict::Critical, situation)
         },
         ([winner], _) => {
             let losers = list(&losers(parts, winner));
             let message =
                 format!("the cluster splits: {} would fence {losers} and recover the resources there", list(winner));
-            AnswerReason::new(Outlook::Degraded, message)
+            AnswerReason::new(Verdict::Degraded, message)
                 .help(fix!["see `", shell!["what-if", "node-down", "NODE"], "…`"].to_string())
         }
         _ => AnswerReason::new(
-            Outlook::Degraded,
+            Verdict::Degraded,
             "the cluster splits, and one side is fenced with its services: the faster side wins",
         ),
     }

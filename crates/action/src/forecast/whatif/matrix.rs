@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
-use super::{Answer, AnswerClaims, AnswerMethod, Assessment, Outlook, Question};
+use super::{Answer, AnswerClaims, AnswerMethod, Assessment, Question};
 use crate::forecast::returns::ReturnAnswer;
+use crate::model::claim::Verdict;
 use crate::model::tools::drbd::openers::Openers;
 use crate::model::{CibVersion, NodeName, NodeState, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;
@@ -114,7 +115,7 @@ impl Matrix {
                     self.give_up(&why.clone(), situation);
                     return;
                 }
-                self.busy = previewed.simulations.first().map(pending_changes).unwrap_or_default();
+                self.busy = previewed.simulations.first().map_or_default(pending_changes);
                 self.skeleton = Some(previewed.skeleton);
             }
             PendingQuestion::Row(at) => {
@@ -133,7 +134,7 @@ impl Matrix {
         let question = Question::Reboot(node.clone());
         let returns = situation.is_member(node) && situation.state(node) == Some(NodeState::Online);
         let row = self.rows.iter_mut().rfind(|row| returns && row.question == question && row.answer.is_some());
-        let Some(answer) = row.and_then(|row| row.answer.take_if(|answer| answer.outlook < Outlook::Unknown)) else {
+        let Some(answer) = row.and_then(|row| row.answer.take_if(|answer| answer.outlook < Verdict::Unknown)) else {
             return false;
         };
         let claims = self.claims.remove(&question).unwrap_or_else(|| AnswerClaims::none(&question));
@@ -153,7 +154,7 @@ impl Matrix {
     pub fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
         let document = situation.cluster.current_cib().and_then(Result::ok);
-        let skeleton = document.map(|document| skeleton_of(document.configuration())).unwrap_or_default();
+        let skeleton = document.map_or_default(|document| skeleton_of(document.configuration()));
         match first.question.method(situation, &skeleton) {
             AnswerMethod::Simulated(steps) => Some(steps),
             AnswerMethod::Known(_) => None,
@@ -253,9 +254,9 @@ impl Matrix {
     }
 
     /// The worst of the answers. An open question counts as unknown.
-    pub fn outlook(&self) -> Outlook {
+    pub fn outlook(&self) -> Verdict {
         let outlooks =
-            self.rows.iter().map(|row| row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook));
-        outlooks.max().unwrap_or(Outlook::Unknown)
+            self.rows.iter().map(|row| row.answer.as_ref().map_or(Verdict::Unknown, |answer| answer.outlook));
+        outlooks.max().unwrap_or(Verdict::Unknown)
     }
 }

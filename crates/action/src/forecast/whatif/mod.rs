@@ -21,7 +21,7 @@ mod votes;
 
 use std::collections::BTreeSet;
 
-pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
+pub use answer::{Answer, AnswerReason, ResourceOutcome, ServiceOutcome};
 use assessment::Assessment;
 pub use claims::AnswerClaims;
 pub(crate) use departure::{loss_steps, shutdown_steps};
@@ -30,6 +30,7 @@ pub use reboot::interrupted;
 pub(crate) use votes::Votes;
 
 use super::preview::PreviewStep;
+use crate::model::claim::Verdict;
 use crate::model::tools::drbd::openers::Openers;
 use crate::model::{
     Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeovers,
@@ -131,12 +132,12 @@ pub fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReas
     let question = Question::NodesDown(vec![node.clone()]);
     let mut reasons =
         reasons::without_scheduler(&question, &Votes::without(situation, question.lost()), situation).reasons;
-    reasons.extend(situation.scheduler_doubt(question.lost()).map(|doubt| AnswerReason::new(Outlook::Fine, doubt)));
+    reasons.extend(situation.scheduler_doubt(question.lost()).map(|doubt| AnswerReason::new(Verdict::Healthy, doubt)));
     let copies = situation.cluster.databases().sets.iter().flat_map(|set| &set.copies);
-    reasons.extend(copies.map(|copy| AnswerReason::new(Outlook::Fine, copy.state.word())));
+    reasons.extend(copies.map(|copy| AnswerReason::new(Verdict::Healthy, copy.state.word())));
     let of_drbd = situation.cluster.findings().iter().filter(|problem| problem.subject.drbd().is_some());
     reasons.extend(
-        of_drbd.map(|problem| AnswerReason::new(Outlook::Degraded, format!("{} {}", problem.rule, problem.subject))),
+        of_drbd.map(|problem| AnswerReason::new(Verdict::Degraded, format!("{} {}", problem.rule, problem.subject))),
     );
     reasons
 }
@@ -150,7 +151,7 @@ fn monitor_interval(
 ) -> Result<u128, AnswerReason> {
     let here = situation.primitives().find(|primitive| primitive.id == *resource && primitive.on.contains(node));
     let Some(here) = here else {
-        return Err(AnswerReason::new(Outlook::Unknown, format!("{resource} does not run on {node}")));
+        return Err(AnswerReason::new(Verdict::Unknown, format!("{resource} does not run on {node}")));
     };
     let Some(configured) = skeleton.resources.get(&ResourceId::new(resource.without_instance())) else {
         // Pacemaker makes the address, the container and the connection of a replica itself, with these monitors.
@@ -158,7 +159,7 @@ fn monitor_interval(
             return Ok(if here.is_remote_connection() { guests::CONNECTION_MONITOR_MS } else { 60_000 });
         }
         let message = format!("monitor of {resource} unknown");
-        return Err(AnswerReason::new(Outlook::Unknown, message));
+        return Err(AnswerReason::new(Verdict::Unknown, message));
     };
     // A monitor without a role applies to all roles that have no monitor of their own.
     let exact = |role: &Option<Role>| role.as_ref().is_some_and(|role| same_role(role, &here.role));
@@ -170,7 +171,7 @@ fn monitor_interval(
     if guests::runs_guest(situation, resource) {
         return Ok(guests::CONNECTION_MONITOR_MS);
     }
-    let outlook = if here.is_fence_device() { Outlook::Degraded } else { Outlook::Down };
+    let outlook = if here.is_fence_device() { Verdict::Degraded } else { Verdict::Critical };
     let message = format!("failure not detected: no monitor for {resource} in role {}", here.role);
     Err(AnswerReason::new(outlook, message).help("configure a recurring monitor for this role"))
 }

@@ -6,8 +6,9 @@ use super::super::preview::phrase;
 use super::claims::{AnswerClaims, Grounds};
 use super::guests::with_guests;
 use super::outcome::active;
-use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
+use super::{AnswerReason, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
 use crate::model::claim::ClaimCondition::{Fencing, Quorum};
+use crate::model::claim::Verdict;
 use crate::model::claim::{ClaimEvidence, ClaimStanding};
 use crate::model::{
     Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
@@ -28,7 +29,7 @@ pub(super) fn fencing(
     for (node, task, why) in &simulation.nodes {
         if !expected.contains(node) {
             let why = why.as_ref().map_or_else(String::new, |why| format!(": {why}"));
-            reasons.push(AnswerReason::new(Outlook::Degraded, format!("side effect on {node}: {task}{why}")));
+            reasons.push(AnswerReason::new(Verdict::Degraded, format!("side effect on {node}: {task}{why}")));
         }
     }
     if lost.is_empty() {
@@ -37,7 +38,7 @@ pub(super) fn fencing(
     let enabled = situation.status().and_then(|status| status.options.fencing_enabled);
     if enabled == Some(false) {
         let message = "fencing disabled: if a lost node still runs, services run twice";
-        reasons.push(AnswerReason::new(Outlook::Degraded, message).help("configure fencing"));
+        reasons.push(AnswerReason::new(Verdict::Degraded, message).help("configure fencing"));
     } else if !votes.stops_recovery() {
         // The simulation has a Remote node in standby.
         let members = lost.iter().filter(|node| situation.is_member(node));
@@ -45,7 +46,7 @@ pub(super) fn fencing(
             members.filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
         if !spared.is_empty() {
             let message = format!("{} would not be fenced", list(&spared));
-            reasons.push(AnswerReason::new(Outlook::Degraded, message));
+            reasons.push(AnswerReason::new(Verdict::Degraded, message));
         }
     }
     reasons
@@ -59,14 +60,14 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     let mut of_votes = votes.reason();
     // The services have moved before the vote is gone.
     if matches!(question, Question::Reboot(_)) && votes.stops_recovery() && !votes.stops_services() {
-        of_votes.level = Outlook::Degraded;
+        of_votes.level = Verdict::Degraded;
         of_votes.description.push_str(": services keep running, but are not recovered");
     }
     let mut grounds = Grounds::of(Quorum, vec![of_votes]);
     grounds.append(data::grounds_without(situation, question.lost(), question.departure()));
     if let Question::NodesDown(lost) = question {
         if let Some(pause) = situation.cluster.write_pause(lost) {
-            grounds.reasons.push(AnswerReason::new(Outlook::Fine, pause.to_string()));
+            grounds.reasons.push(AnswerReason::new(Verdict::Healthy, pause.to_string()));
         }
         for node in lost.iter().filter(|node| situation.cluster.fenceability(node, lost) != Fenceability::Disabled) {
             grounds.reasons.extend(of_devices(node, situation));
@@ -74,16 +75,16 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     }
     grounds.evidence.push(fencing_evidence(question, situation));
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
-        grounds.add(Fencing, [takeover::as_reason(&obstacle, Outlook::Degraded, situation)]);
+        grounds.add(Fencing, [takeover::as_reason(&obstacle, Verdict::Degraded, situation)]);
     } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {
         let devices =
             situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive, situation));
         let broken: Vec<_> = devices.map(|device| &device.id).collect::<BTreeSet<_>>().into_iter().collect();
         if !broken.is_empty() {
             let message = format!("{} not working: if fencing fails, nothing is recovered", list(&broken));
-            grounds.add(Fencing, [AnswerReason::new(Outlook::Degraded, message).help("repair it first")]);
+            grounds.add(Fencing, [AnswerReason::new(Verdict::Degraded, message).help("repair it first")]);
         } else if situation.cluster.readiness().configuration.is_some() {
-            grounds.reasons.push(AnswerReason::new(Outlook::Fine, what));
+            grounds.reasons.push(AnswerReason::new(Verdict::Healthy, what));
         }
     }
     grounds
@@ -97,13 +98,14 @@ fn of_devices(node: &NodeName, situation: Situation<'_>) -> Vec<AnswerReason> {
         if device.state.is_refuted() || !(device.is_sound() || device.target.is_disabled) {
             let has_failed = device.state.is_refuted() || device.target.failed_call().is_some();
             reasons.push(AnswerReason::new(
-                if has_failed { Outlook::Degraded } else { Outlook::Fine },
+                if has_failed { Verdict::Degraded } else { Verdict::Healthy },
                 device.description(),
             ));
         }
         for limit in &device.target.limits {
             let way_out = limit.way_out(&device.target.id, node);
-            let reason = AnswerReason::new(Outlook::Fine, limit.description(node)).with_fix(Some(&way_out), situation);
+            let reason =
+                AnswerReason::new(Verdict::Healthy, limit.description(node)).with_fix(Some(&way_out), situation);
             if !reasons.contains(&reason) {
                 reasons.push(reason);
             }
@@ -168,7 +170,7 @@ pub(super) fn already_down(
         if already.len() == 1 { "is" } else { "are" }
     );
     Some(
-        AnswerReason::new(Outlook::Degraded, message)
+        AnswerReason::new(Verdict::Degraded, message)
             .help(situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys())),
     )
 }
@@ -184,7 +186,7 @@ pub(super) fn devices_down(
     // With one node left, there is no node to fence.
     let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
     (!devices.is_empty() && left > 1)
-        .then(|| AnswerReason::new(Outlook::Degraded, format!("fence devices stay down: {}", list(&devices))))
+        .then(|| AnswerReason::new(Verdict::Degraded, format!("fence devices stay down: {}", list(&devices))))
 }
 
 /// Reasons about clones with fewer instances. Instances on lost nodes do not count.
@@ -205,7 +207,7 @@ pub(super) fn fewer_instances(
         let beyond: Vec<&NodeName> = gone.iter().filter(|node| !question.lost().contains(node)).collect();
         if !beyond.is_empty() {
             let message = format!("{} loses its instance on {}", service.id, list(&beyond));
-            reasons.push(AnswerReason::new(Outlook::Degraded, message));
+            reasons.push(AnswerReason::new(Verdict::Degraded, message));
         }
     }
     reasons
@@ -217,7 +219,7 @@ pub(super) fn blocked(changes: &[Change], lost: &[NodeName]) -> Vec<AnswerReason
         let at_lost = change.from.as_ref().is_some_and(|node| lost.contains(node));
         change.blocked && !at_lost
     });
-    stuck.map(|change| AnswerReason::new(Outlook::Degraded, format!("blocked: {}", phrase(change)))).collect()
+    stuck.map(|change| AnswerReason::new(Verdict::Degraded, format!("blocked: {}", phrase(change)))).collect()
 }
 
 /// The reason if the cluster would not react to the failure of a primitive.
@@ -238,10 +240,10 @@ pub(super) fn unhandled_failure(id: &ResourceId, node: &NodeName, simulation: &S
     Some(match left {
         Some(true) => {
             let message = format!("the cluster would not recover {id}");
-            AnswerReason::new(Outlook::Down, message).help("check its on-fail, maintenance and is-managed")
+            AnswerReason::new(Verdict::Critical, message).help("check its on-fail, maintenance and is-managed")
         }
         _ => AnswerReason::new(
-            Outlook::Unknown,
+            Verdict::Unknown,
             format!("no reaction of the cluster: unknown whether it counts {id} as failed"),
         ),
     })

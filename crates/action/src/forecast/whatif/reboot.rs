@@ -3,9 +3,10 @@
 
 use super::super::preview::{self, phrase};
 use super::claims::Grounds;
-use super::{Answer, AnswerReason, Assessment, Outlook, Question};
+use super::{Answer, AnswerReason, Assessment, Question};
 use crate::forecast::returns::{NOT_TO_THE_END, ReturnAnswer};
 use crate::model::claim::ClaimCondition::{Copies, Nodes, Services};
+use crate::model::claim::Verdict;
 use crate::model::{NodeName, NodeState, ResourceId};
 use crate::situation::operands::list;
 use crate::situation::remark::Remark;
@@ -44,7 +45,7 @@ pub(super) fn add_reasons(simulated: Assessment, node: &NodeName, situation: Sit
     let own = simulated.with(grounds);
     let answer = &own.answer;
     // The scheduler ignores DRBD's state: what it would promote may fail. Its changes are shown only if the reboot is safe.
-    if answer.outlook >= Outlook::Unknown {
+    if answer.outlook >= Verdict::Unknown {
         return own;
     }
     let moved: Vec<String> = answer.changes.iter().map(phrase).collect();
@@ -55,7 +56,7 @@ pub(super) fn add_reasons(simulated: Assessment, node: &NodeName, situation: Sit
         steps if services.is_empty() => format!("the cluster would take {steps} steps, and move no service"),
         steps => format!("the cluster would move {} away, in {steps} steps", list(&services)),
     };
-    own.with(Grounds::of(Services, vec![AnswerReason::new(Outlook::Fine, message)]))
+    own.with(Grounds::of(Services, vec![AnswerReason::new(Verdict::Healthy, message)]))
 }
 
 /// What the return of the node adds to the answer.
@@ -68,11 +69,11 @@ pub(super) fn of_return(answer: &ReturnAnswer, situation: Situation<'_>) -> Grou
                 .evidence
                 .extend(itinerary.doubt.as_deref().map(|why| Services.not_checked(NOT_TO_THE_END).because(why)));
             for one in itinerary.at_returns() {
-                let level = if one.to.is_empty() { Outlook::Down } else { Outlook::Fine };
+                let level = if one.to.is_empty() { Verdict::Critical } else { Verdict::Healthy };
                 grounds.add(Services, [AnswerReason::new(level, one.at_return())]);
             }
             if let Some(failure) = &itinerary.failure {
-                let reason = AnswerReason::new(Outlook::Down, failure.cause.clone());
+                let reason = AnswerReason::new(Verdict::Critical, failure.cause.clone());
                 grounds.add(Services, [reason.with_fix(Some(&failure.fix), situation)]);
             }
         }
@@ -83,19 +84,19 @@ pub(super) fn of_return(answer: &ReturnAnswer, situation: Situation<'_>) -> Grou
 fn check_node(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     if !situation.is_fresh() {
         let message = "no current Pacemaker status";
-        reasons.push(AnswerReason::new(Outlook::Unknown, message).help("wait until a node reports"));
+        reasons.push(AnswerReason::new(Verdict::Unknown, message).help("wait until a node reports"));
     }
     match situation.state(node) {
         None | Some(NodeState::Unknown) => {
-            reasons.push(AnswerReason::new(Outlook::Unknown, format!("state of {node} unknown")));
+            reasons.push(AnswerReason::new(Verdict::Unknown, format!("state of {node} unknown")));
         }
         Some(state) if state.is_unclean() => {
             let message = format!("{node} is {}: the cluster waits for its fencing", state.word());
-            reasons.push(AnswerReason::new(Outlook::Down, message));
+            reasons.push(AnswerReason::new(Verdict::Critical, message));
         }
         Some(state) if !state.is_up() => {
             reasons.push(
-                AnswerReason::new(Outlook::Down, format!("{node} is already {}", state.word()))
+                AnswerReason::new(Verdict::Critical, format!("{node} is already {}", state.word()))
                     .help("bring it online first"),
             );
         }
@@ -108,19 +109,19 @@ fn check_other_nodes(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
         match situation.state(other) {
             Some(state) if state.is_unclean() => {
                 let message = format!("{other} is {}: it must be fenced first", state.word());
-                reasons.push(AnswerReason::new(Outlook::Down, message).help("wait for the fencing"));
+                reasons.push(AnswerReason::new(Verdict::Critical, message).help("wait for the fencing"));
             }
             Some(NodeState::Online) => {}
             Some(state) => {
                 let message = format!("{other} is {}: redundancy already reduced", state.phrase());
-                reasons.push(AnswerReason::new(Outlook::Degraded, message).help("bring it online first"));
+                reasons.push(AnswerReason::new(Verdict::Degraded, message).help("bring it online first"));
             }
             None => {}
         }
     }
     let pending = situation.being_fenced();
     if !pending.is_empty() {
-        reasons.push(AnswerReason::new(Outlook::Down, format!("fencing of {} pending", list(&pending))));
+        reasons.push(AnswerReason::new(Verdict::Critical, format!("fencing of {} pending", list(&pending))));
     }
 }
 
@@ -135,7 +136,7 @@ fn check_unmanaged(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<
     if cluster_maintenance || node_maintenance {
         let what = if cluster_maintenance { "the cluster".to_owned() } else { node.to_string() };
         let message = format!("{what} is in maintenance: resources on {node} go down and are not recovered");
-        reasons.push(AnswerReason::new(Outlook::Down, message).help("end the maintenance first"));
+        reasons.push(AnswerReason::new(Verdict::Critical, message).help("end the maintenance first"));
         return;
     }
     let mut unmanaged: Vec<_> =
@@ -143,7 +144,7 @@ fn check_unmanaged(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<
     unmanaged.dedup();
     if !unmanaged.is_empty() {
         let message = format!("unmanaged, and not moved away: {}", list(&unmanaged));
-        reasons.push(AnswerReason::new(Outlook::Down, message).help("manage it again, or stop it by hand"));
+        reasons.push(AnswerReason::new(Verdict::Critical, message).help("manage it again, or stop it by hand"));
     }
 }
 
@@ -152,7 +153,7 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
     for replica in &situation.cluster.state().replicas {
         if replica.split().is_some() {
             let message = format!("the copies of {} differ (split brain)", replica.name);
-            reasons.push(AnswerReason::new(Outlook::Down, message).help("resolve the split brain first"));
+            reasons.push(AnswerReason::new(Verdict::Critical, message).help("resolve the split brain first"));
         }
         if let Some(resync) = replica.resyncs().find(|resync| !resync.is_of(node)) {
             let message = format!(
@@ -162,7 +163,7 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
                 resync.target,
                 progress_suffix(resync)
             );
-            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
+            reasons.push(AnswerReason::new(Verdict::Degraded, message).help("wait for the resync"));
         }
     }
 }
@@ -170,6 +171,6 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
 fn check_next_boot(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     for problem in situation.cluster.boot_findings(node) {
         let remark = Remark::of_problem(problem);
-        reasons.push(AnswerReason::new(Outlook::Degraded, remark.text).with_fix(remark.fix.as_ref(), situation));
+        reasons.push(AnswerReason::new(Verdict::Degraded, remark.text).with_fix(remark.fix.as_ref(), situation));
     }
 }

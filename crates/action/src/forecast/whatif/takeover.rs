@@ -15,7 +15,8 @@ use super::super::why::cause::{Cause, Reason};
 use super::claims::{AnswerClaims, Grounds};
 use super::handlers::missing_handler;
 use super::outcome::is_being_stopped;
-use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
+use super::{AnswerReason, Question, ResourceOutcome, ServiceOutcome, Votes};
+use crate::model::claim::Verdict;
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::cluster::equipment::LocalData;
 use crate::model::tools::chain::agents::unsafe_value;
@@ -77,7 +78,7 @@ pub(super) fn reasons(takeovers: &Takeovers, situation: Situation<'_>) -> Ground
         let reason = match takeover {
             Takeover::Confined => AnswerReason::of_confined(service),
             Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
-                as_reason(obstacle, Outlook::Down, situation)
+                as_reason(obstacle, Verdict::Critical, situation)
             }
             Takeover::On(_) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
         };
@@ -93,16 +94,16 @@ pub(super) fn lost_data(takeovers: &Takeovers, situation: Situation<'_>) -> impl
     let obstacles = takeovers.values().filter_map(Takeover::obstacle);
     obstacles
         .filter(|obstacle| obstacle.loses_data())
-        .map(move |obstacle| as_reason(obstacle, Outlook::Down, situation))
+        .map(move |obstacle| as_reason(obstacle, Verdict::Critical, situation))
 }
 
 /// The reason why the fate of a service is unknown.
 pub(super) fn undecided(takeover: &Takeover) -> Option<AnswerReason> {
     let Takeover::NotChecked(why) = takeover else { return None };
-    Some(AnswerReason::new(Outlook::Unknown, why.to_string()))
+    Some(AnswerReason::new(Verdict::Unknown, why.to_string()))
 }
 
-pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook, situation: Situation<'_>) -> AnswerReason {
+pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Verdict, situation: Situation<'_>) -> AnswerReason {
     AnswerReason::new(level, obstacle.description.to_string()).with_fix(obstacle.fix.as_ref(), situation)
 }
 
@@ -297,22 +298,22 @@ impl SimulatedLoss<'_> {
             .forecast
             .failures
             .iter()
-            .map(|failure| as_reason(&self.failure_obstacle(failure), Outlook::Down, self.situation));
+            .map(|failure| as_reason(&self.failure_obstacle(failure), Verdict::Critical, self.situation));
         let endangered = self.forecast.endangered.iter().map(|(id, problem)| {
-            AnswerReason::new(Outlook::Degraded, format!("{} [{}]", Forecast::risk(id, problem), problem.rule))
+            AnswerReason::new(Verdict::Degraded, format!("{} [{}]", Forecast::risk(id, problem), problem.rule))
         });
         // That of a lost node is part of the answer for its service.
         let left = self.forecast.left_data(self.situation).into_iter().filter(|data| !self.is_lost(&data.node));
-        let without_data = left.map(|data| AnswerReason::new(Outlook::Degraded, data.loss()).help(LocalData::FIX));
+        let without_data = left.map(|data| AnswerReason::new(Verdict::Degraded, data.loss()).help(LocalData::FIX));
         let ended = self.forecast.killed_programs.iter().chain(&self.forecast.ended_mounts);
         let unchecked = self.forecast.unchecked.iter().chain(&self.forecast.assumptions);
         let against = failures
             .chain(endangered)
-            .chain(ended.map(|text| AnswerReason::new(Outlook::Degraded, text).help(Forecast::SPARE_PROGRAMS)))
+            .chain(ended.map(|text| AnswerReason::new(Verdict::Degraded, text).help(Forecast::SPARE_PROGRAMS)))
             .chain(without_data);
         let mut grounds = Grounds::of(ClaimCondition::Services, against.collect());
         grounds.add(ClaimCondition::Copies, super::data::emptied_by(self.question, self.forecast, self.situation));
-        grounds.reasons.extend(unchecked.map(|text| AnswerReason::new(Outlook::Fine, text)));
+        grounds.reasons.extend(unchecked.map(|text| AnswerReason::new(Verdict::Healthy, text)));
         for text in &self.forecast.unchecked {
             grounds.evidence.push(ClaimCondition::Services.not_checked("some operations not checked").because(text));
         }
@@ -353,7 +354,7 @@ impl SimulatedLoss<'_> {
 
     /// Whether the cluster waits for the fencing before it recovers a resource.
     fn needs_fencing(&self, root: &ResourceId) -> bool {
-        let parts = self.situation.find(root).map(|found| found.primitives()).unwrap_or_default();
+        let parts = self.situation.find(root).map_or_default(|found| found.primitives());
         parts
             .iter()
             .any(|part| !matches!(self.requires(&part.id).or_else(|| self.requires(root)), Some("quorum" | "nothing")))

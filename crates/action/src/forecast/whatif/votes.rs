@@ -1,6 +1,7 @@
 //! The votes that remain when nodes are lost, counted as Corosync does.
 
-use super::{AnswerReason, Outlook};
+use super::AnswerReason;
+use crate::model::claim::Verdict;
 use crate::model::{FixReader, NodeName, QuorumPolicy};
 use crate::situation::Situation;
 use crate::situation::operands::list;
@@ -155,24 +156,24 @@ impl Votes {
         };
         match self.kept {
             Some(false) if self.is_deserted && self.policy != QuorumPolicy::Ignore => {
-                AnswerReason::new(Outlook::Down, "no other node is online").help("bring more nodes online first")
+                AnswerReason::new(Verdict::Critical, "no other node is online").help("bring more nodes online first")
             }
-            Some(true) => AnswerReason::new(Outlook::Fine, format!("quorum kept{count}{besides}")),
+            Some(true) => AnswerReason::new(Verdict::Healthy, format!("quorum kept{count}{besides}")),
             Some(false) if self.policy == QuorumPolicy::Ignore => {
-                AnswerReason::new(Outlook::Fine, format!("quorum lost{count}, but no-quorum-policy is ignore"))
+                AnswerReason::new(Verdict::Healthy, format!("quorum lost{count}, but no-quorum-policy is ignore"))
             }
             Some(false) if self.qdevice_fix.is_some() && self.why.is_empty() => AnswerReason::new(
-                Outlook::Down,
+                Verdict::Critical,
                 format!("quorum would be lost{count}, because the quorum device gives no vote"),
             )
             .help(self.qdevice_fix.clone().unwrap_or_default()),
-            Some(false) => AnswerReason::new(Outlook::Down, format!("quorum would be lost{count}{besides}"))
+            Some(false) => AnswerReason::new(Verdict::Critical, format!("quorum would be lost{count}{besides}"))
                 .help("bring more nodes online first"),
             None if self.policy == QuorumPolicy::Ignore => {
-                AnswerReason::new(Outlook::Fine, "quorum not needed: no-quorum-policy is ignore")
+                AnswerReason::new(Verdict::Healthy, "quorum not needed: no-quorum-policy is ignore")
             }
             None => {
-                let reason = AnswerReason::new(Outlook::Unknown, format!("quorum unknown{count}{besides}"));
+                let reason = AnswerReason::new(Verdict::Unknown, format!("quorum unknown{count}{besides}"));
                 if self.left.is_none() {
                     reason.help("count the votes with corosync-quorumtool: the services below assume quorum")
                 } else {

@@ -125,7 +125,7 @@ impl ReasonChain<'_, '_> {
         let mut here = &self.last.node;
         if let Cause::Unrunnable { node, .. } = cause {
             here = node;
-            let settings = context.index.root(needed).map(|root| context.settings(root, needed)).unwrap_or_default();
+            let settings = context.index.root(needed).map_or_default(|root| context.settings(root, needed));
             let state = context.node_state(node).map(|cause| reason(needed, cause));
             let held = settings.into_iter().find(|one| one.cause.is_block() || one.kind() == "unmanaged");
             if let Some(reason) = held.or(state).filter(|reason| self.is_new(reason)) {

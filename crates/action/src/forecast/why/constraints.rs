@@ -122,7 +122,7 @@ impl WhyContext<'_> {
 
     /// Constraints that may be the reason, if no other was found. A ticket that is granted is none.
     pub(super) fn other_constraints(&self, root: &Item) -> Vec<Reason> {
-        let tickets = self.rules().map(|rules| rules.tickets.as_slice()).unwrap_or_default();
+        let tickets = self.rules().map_or_default(|rules| rules.tickets.as_slice());
         let naming = self.situation.other_constraints().into_iter().filter_map(|(constraint, ids)| {
             let id = ids.iter().find(|id| self.index.is_in(id, root))?;
             let is_ticket = tickets.iter().any(|rule| rule.constraint == *constraint);

@@ -93,7 +93,7 @@ impl<'a> WhyContext<'a> {
 
     /// The changes of a primitive that the scheduler wants, but cannot carry out.
     pub(super) fn blocked_changes(&self, id: &ResourceId) -> &[&'a Change] {
-        self.blocked.get(id.without_instance()).map(Vec::as_slice).unwrap_or_default()
+        self.blocked.get(id.without_instance()).map_or_default(Vec::as_slice)
     }
 
     /// The nodes and roles of a primitive after the simulation.

@@ -15,7 +15,7 @@ impl WhyContext<'_> {
         if !self.is_placed(id, &place.node) {
             return Vec::new();
         }
-        let awaited = self.graph.map(|graph| graph.before_start(id, &place.node)).unwrap_or_default();
+        let awaited = self.graph.map_or_default(|graph| graph.before_start(id, &place.node));
         let steps = awaited.iter().filter(|action| action.is_runnable).filter_map(|action| action.step.as_ref());
         let mut causes: Vec<Cause> = steps.filter_map(|step| self.wait_for(step, root)).collect();
         if place.standing == PlacementStatus::Starts {
@@ -69,7 +69,7 @@ impl WhyContext<'_> {
         let changes = self.blocked_changes(id);
         let change = changes.iter().find(|change| change.to.as_ref() == Some(node)).or(changes.first())?;
         let target = change.to.as_ref().unwrap_or(node);
-        let awaited = self.graph.map(|graph| graph.before_start(id, target)).unwrap_or_default();
+        let awaited = self.graph.map_or_default(|graph| graph.before_start(id, target));
         let unrunnable =
             awaited.iter().rev().filter(|action| !action.is_runnable).find_map(|action| action.step.clone());
         let cause = match unrunnable {

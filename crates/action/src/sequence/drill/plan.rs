@@ -14,7 +14,8 @@ use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
 use crate::forecast::returns::{Itinerary, NOT_TO_THE_END};
 use crate::forecast::whatif::timing::FailoverTime;
-use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
+use crate::forecast::whatif::{Answer, Question, ResourceOutcome, Votes};
+use crate::model::claim::Verdict;
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::observe::setup::plugs::shows_shutdown;
@@ -251,7 +252,7 @@ impl<'a> FaultPlanner<'a> {
     fn answer(self, question: &Question) -> Result<&'a Answer, String> {
         let answer = self.survey.answers.answers().find(|answer| answer.question == *question);
         let answer = answer.ok_or_else(|| format!("no answer to what happens if {}", question.title()))?;
-        if answer.outlook >= Outlook::Unknown {
+        if answer.outlook >= Verdict::Unknown {
             return Err(format!("if {}: {}", question.title(), answer.objection().unwrap_or_default()));
         }
         Ok(answer)
@@ -284,7 +285,7 @@ impl<'a> FaultPlanner<'a> {
         }
         let switch = self.survey.measured.switch_time(&plan.target);
         if let Some(time) = FailoverTime::of(answer, &claims, switch, self.situation) {
-            plan.time = Some(time).filter(|_| !matches!(plan.cause, FaultCause::Action(_)));
+            plan.time = (!matches!(plan.cause, FaultCause::Action(_))).then_some(time);
         }
         if !plan.victims.is_empty() && !matches!(plan.cause, FaultCause::Action(_)) {
             plan.forecast = format!("{} is fenced; {}", list(&plan.victims), plan.forecast);

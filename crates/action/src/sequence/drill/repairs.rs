@@ -64,7 +64,7 @@ fn has_recovered(id: &ResourceId, node: &NodeName, situation: Situation<'_>) -> 
     let set = situation.cluster.databases().of(id).filter(|set| !set.is_pending && situation.is_cluster_idle());
     let copy = set.and_then(|set| set.copy(node));
     failures.any(|failure| failure.node == *node && failure.is_of(id))
-        && copy.is_some_and(|copy| copy.role == CopyRole::Standby && !copy.state.is_bad())
+        && copy.is_some_and(|copy| copy.role == CopyRole::Replica && !copy.state.is_bad())
 }
 
 fn is_left_off(current: &RunningFault<WatchedFault>, node: &NodeName, situation: Situation<'_>) -> bool {

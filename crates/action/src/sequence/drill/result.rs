@@ -181,7 +181,7 @@ impl FaultResult {
         let stopped = outages.clone().flat_map(|outage| outage.down.values());
         let phase_hints = PhaseHints::of(stopped.filter(|part| part.back.is_none_or(|back| back.latest > began)));
         let marks: Vec<&PhaseMark> = outages.flat_map(|outage| &outage.marks).filter(|mark| mark.at >= began).collect();
-        let phases = item.filter(|_| down.is_some()).map(|item| phases(&marks, item, began)).unwrap_or_default();
+        let phases = item.filter(|_| down.is_some()).map_or_default(|item| phases(&marks, item, began));
         let switched = switch_time(&fault, &marks, situation);
 
         let mut clauses: Vec<String> =
@@ -215,7 +215,7 @@ impl FaultResult {
             outcome,
             surprise: None,
             down,
-            interruptions: own.map(|own| own.interruptions).unwrap_or_default(),
+            interruptions: own.map_or_default(|own| own.interruptions),
             fencing: situation.cluster.fence_attempts(began).into_iter().cloned().collect(),
             other_downtimes,
             unseen: stopwatch.unseen_time(began),

@@ -6,7 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::measured::Measurements;
 use crate::forecast::returns::ReturnAnswer;
-use crate::forecast::whatif::{Matrix, Outlook};
+use crate::forecast::whatif::Matrix;
+use crate::model::claim::Verdict;
 use crate::model::cluster::own_host::{OwnHost, OwnHostLoss, Removal};
 use crate::model::tools::fencing::evidence::DeviceTarget;
 use crate::model::{Cluster, DrbdName, NodeName, ResourceId};
@@ -136,7 +137,7 @@ impl DrillSurvey {
 
     /// Whether a simulation has failed, as on a node that is busy.
     pub(super) fn is_incomplete(&self) -> bool {
-        self.answers.answers().any(|answer| answer.outlook == Outlook::Unknown)
+        self.answers.answers().any(|answer| answer.outlook == Verdict::Unknown)
             || self.returns.values().any(Result::is_err)
     }
 

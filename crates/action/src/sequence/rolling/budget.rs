@@ -11,7 +11,8 @@ use super::steps::{PatchStep, is_up, stopped_by};
 use crate::action::intent::Intent;
 use crate::action::open_outage::OpenOutage;
 use crate::action::plan::ActionPlan;
-use crate::forecast::whatif::{Answer, Outlook};
+use crate::forecast::whatif::Answer;
+use crate::model::claim::Verdict;
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName, ResourceId, Rule, fix, own, shell};
 use crate::sequence::departure;
@@ -77,7 +78,7 @@ impl Patching {
         situation: Situation<'_>,
     ) -> Result<Vec<ClusterGap>, Surprise> {
         let rest = answer.without_confined_services();
-        if let Some(reason) = rest.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
+        if let Some(reason) = rest.reasons.iter().find(|reason| reason.level > Verdict::Degraded) {
             let fix = match &reason.helps {
                 Some(advice) => Fix::advice(advice),
                 None => shell!["what-if", "reboot", node].into(),

@@ -6,7 +6,8 @@
 use super::request::RollingRequest as Request;
 use super::standby;
 use crate::action::intent::Intent;
-use crate::forecast::whatif::{Answer, Outlook};
+use crate::forecast::whatif::Answer;
+use crate::model::claim::Verdict;
 use crate::model::{Item, NodeName, NodeState};
 use crate::situation::gaps::{ClusterGaps, SlowAnswer};
 use crate::situation::{Situation, Switch};
@@ -192,7 +193,7 @@ impl Rolling {
         }
         let answer = Box::new(answer);
         self.phase =
-            if answer.outlook <= Outlook::Degraded { RollingPhase::Ready(answer) } else { RollingPhase::Held(answer) };
+            if answer.outlook <= Verdict::Degraded { RollingPhase::Ready(answer) } else { RollingPhase::Held(answer) };
     }
 
     /// Continues, on request of the operator.
@@ -263,7 +264,7 @@ impl Rolling {
 fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
     let mut gaps = ClusterGaps::of(situation);
     gaps.slow.take_if(|slow| *slow == SlowAnswer::Failover);
-    gaps.judge(|gap| !gap.keeps_out(node)).err().map(|missing| missing.texts()).unwrap_or_default()
+    gaps.judge(|gap| !gap.keeps_out(node)).err().map_or_default(|missing| missing.texts())
 }
 
 /// The marked full members, or all of them. Passive nodes go first, so that a service moves only once, and to a node that is done.

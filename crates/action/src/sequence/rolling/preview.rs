@@ -11,8 +11,9 @@ use super::state::RunCourse;
 use super::steps::stopped_by;
 use crate::action::intent::Intent;
 use crate::forecast::returns::{Itinerary, NOT_TO_THE_END, ReturnQuestion};
-use crate::forecast::whatif::{self, Answer, Matrix, Outlook, Question};
+use crate::forecast::whatif::{self, Answer, Matrix, Question};
 use crate::model::claim::ClaimCondition;
+use crate::model::claim::Verdict;
 use crate::model::cluster::own_host::{OwnHostLoss, Removal};
 use crate::model::tools::run_mark::RunKind;
 use crate::model::units::joined;
@@ -266,7 +267,7 @@ impl Patching {
             return Ok(false);
         }
         let (None, Some(checks), Some(answer)) = (slow, input.checks, self.itinerary.clone()) else { return Ok(false) };
-        let is_incomplete = answer.is_err() || checks.answers().any(|answer| answer.outlook == Outlook::Unknown);
+        let is_incomplete = answer.is_err() || checks.answers().any(|answer| answer.outlook == Verdict::Unknown);
         if is_incomplete && self.state.tries_again() {
             return Ok(false);
         }

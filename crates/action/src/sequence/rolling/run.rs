@@ -440,7 +440,7 @@ impl Patching {
     fn note_present(&mut self, situation: Situation<'_>) {
         self.outage = OpenOutage::of(situation);
         self.offline = offline_nodes(situation);
-        let down = self.outage.as_ref().map(|outage| outage.services.as_slice()).unwrap_or_default();
+        let down = self.outage.as_ref().map_or_default(|outage| outage.services.as_slice());
         self.places.retain(|service, _| !down.contains(service));
     }
 

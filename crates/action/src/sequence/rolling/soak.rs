@@ -151,7 +151,7 @@ impl Patching {
         let mut is_over = now.since(self.since) >= time.saturating_add(RESULT_TIME);
         if let Some(service) = self.client.aim().map(|aim| aim.service.clone()) {
             let requests = input.client.map(|client| &client.requests);
-            let pauses = requests.map(|own| own.pauses_since(self.since, now)).unwrap_or_default();
+            let pauses = requests.map_or_default(|own| own.pauses_since(self.since, now));
             let last = requests.and_then(|own| own.last_result(now));
             // The pause of the move can reach into the wait, and is an outage for as long as that is allowed.
             let warm_up = self.run.order.limits.soak.map_or(SHORTEST, |time| time.min(LONGEST_WARM_UP));
@@ -164,7 +164,7 @@ impl Patching {
             }
             if has_failed {
                 let is_broken = matches!(last, Some(Err(_))) && input.situation.is_fresh();
-                let why = last.and_then(Result::err).map(|why| format!(" ({why})")).unwrap_or_default();
+                let why = last.and_then(Result::err).map_or_default(|why| format!(" ({why})"));
                 let cause = format!("requests to {service} have failed during the soak time{why}");
                 // A client that has never had an answer may be mistyped, and is no reason to move the service.
                 let was_answered = self.client.state == ClientStanding::Answered;

@@ -10,8 +10,9 @@ use super::state::{RunCourse, StepState};
 use super::{soak, standby};
 use crate::action::intent::Intent;
 use crate::forecast::returns::AnnouncedInterruption;
-use crate::forecast::whatif::{Outlook, Question};
+use crate::forecast::whatif::Question;
 use crate::model::claim::ClaimWord;
+use crate::model::claim::Verdict;
 use crate::model::units::{joined, span};
 use crate::model::{Fix, NodeName, NodeState, fix, own, shell, states};
 use crate::sequence::downtimes;
@@ -429,7 +430,7 @@ impl Patching {
         }
         let Some(checks) = input.checks else { return Ok(false) };
         let answer = checks.answers().find(|answer| answer.question == question);
-        if answer.is_none_or(|answer| answer.outlook == Outlook::Unknown) && self.state.tries_again() {
+        if answer.is_none_or(|answer| answer.outlook == Verdict::Unknown) && self.state.tries_again() {
             self.log.add(node, "the preview is incomplete: trying again", false);
             return Ok(false);
         }

@@ -42,7 +42,7 @@ impl Patching {
     ) -> Result<(), Surprise> {
         let away = self.open_node().filter(|node| is_away(node, situation)).cloned();
         let outage = OpenOutage::beside(&self.accepted_down(away.as_ref(), situation), situation);
-        let down = outage.as_ref().map(|outage| outage.services.as_slice()).unwrap_or_default();
+        let down = outage.as_ref().map_or_default(|outage| outage.services.as_slice());
         gaps.retain(|gap| gap.kind != GapKind::Service || !gap.resource.as_ref().is_some_and(|id| down.contains(id)));
 
         let failures: Vec<ClusterGap> =

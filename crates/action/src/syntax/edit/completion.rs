@@ -97,7 +97,7 @@ impl<'a> UnfinishedEdit<'a> {
             "OPERATION" => {
                 owned(metadata.into_iter().flat_map(|agent| &agent.actions).map(|action| action.name.as_str()))
             }
-            "PARAMETER" => metadata.map(|metadata| self.parameters(metadata)).unwrap_or_default(),
+            "PARAMETER" => metadata.map_or_default(|metadata| self.parameters(metadata)),
             "META" => self.known(META),
             "OPTION" => self.known(OPERATION),
             "PROPERTY" => self.known(PROPERTIES),
@@ -115,7 +115,7 @@ impl<'a> UnfinishedEdit<'a> {
     fn known(&self, known: KnownNames) -> Vec<String> {
         known
             .names()
-            .flat_map(|name| self.assignments(name, known.kind(name).map(ValueType::choices).unwrap_or_default()))
+            .flat_map(|name| self.assignments(name, known.kind(name).map_or_default(ValueType::choices)))
             .collect()
     }
 

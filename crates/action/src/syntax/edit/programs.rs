@@ -150,7 +150,7 @@ pub(super) fn reason_to_pass(words: &[String], writes_file: bool) -> Parsed<Pass
 /// Whether the arguments have a change for pcs or crmsh, as those of `ssh` can.
 fn passes_on_a_change(arguments: &[String]) -> bool {
     let words: Vec<_> = arguments.iter().flat_map(|argument| argument.split([' ', '(', ')', '`', ';'])).collect();
-    let from_tool = words.iter().position(|word| is_tool(word)).map(|at| &words[at..]).unwrap_or_default();
+    let from_tool = words.iter().position(|word| is_tool(word)).map_or_default(|at| &words[at..]);
     let operands = Operands::new(from_tool, LiteralSecrets::Refused);
     operands.rest() == ["configure"]
         || (is_change(&from_tool.join(" ")) && !is_beside_changes(operands.rest()))

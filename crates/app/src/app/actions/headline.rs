@@ -57,7 +57,7 @@ impl App {
         let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
         let (id, _) = down.max_by_key(|(_, service_outage)| service_outage.span(now).most())?;
         let mut findings = cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);
-        let deferred = execution.plan().forecast.as_ref().map(|own| own.deferred_changes()).unwrap_or_default();
+        let deferred = execution.plan().forecast.as_ref().map_or_default(|own| own.deferred_changes());
         let interrupts = |item: &Item| {
             let mut changes = preview.changes().iter().chain(deferred).filter(|change| change.kind.interrupts());
             changes.any(|change| item.primitives().any(|part| part.id == change.resource))

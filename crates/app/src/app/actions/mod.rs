@@ -14,7 +14,6 @@ use super::screen::Overlay;
 use crate::action::intent::Intent;
 use crate::session::effect::Effect;
 
-pub use crate::session::actions::{CurrentAction, Offer, Stage, StoreReading};
 pub use status_line::StatusLine;
 
 impl App {

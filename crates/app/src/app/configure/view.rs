@@ -8,6 +8,7 @@ use crate::app::App;
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::event::LineHit;
 use crate::app::form::{Form, FormField, FormView};
+use crate::model::tools::cib::CibFailure;
 use crate::model::tools::cib::CibReading;
 use crate::model::tools::listing::{ConfigHeading, ConfigKind};
 use crate::model::units::count;
@@ -139,10 +140,10 @@ impl App {
         let mut view = ConfigView::default();
         let has_rows = self.config.listing.is_some();
         match self.session.live().cib() {
-            CibReading::Failed(why) if has_rows => {
+            CibReading::Failed(CibFailure { description: why, .. }) if has_rows => {
                 view.put_text(Tone::Warn, &format!("last known configuration: {why}"), width, 2);
             }
-            CibReading::Failed(why) => {
+            CibReading::Failed(CibFailure { description: why, .. }) => {
                 view.put_text(Tone::Warn, &format!("cannot read the configuration: {why}"), width, height);
             }
             _ if !self.session.live().state().has_fresh_status() => {

@@ -46,7 +46,7 @@ impl HistoryView<'_> {
 
     pub(super) fn story_panel(&self, place: PanelPlace) -> PanelView {
         let first = self.first_story_row(place);
-        let selected = Some(self.story_row()).filter(|_| self.focus == HistoryPanel::Story);
+        let selected = (self.focus == HistoryPanel::Story).then_some(self.story_row());
         let mut panel = PanelView { title: story_title(self.history, self.incident()), ..PanelView::default() };
         let mut targets = Vec::new();
         let mut whole_rows = 0;

@@ -8,7 +8,7 @@ use crate::model::{
 };
 use crate::session::CopiesQuery;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
-use crate::wire::{NOT_STARTED, Stamp};
+use crate::wire::Stamp;
 
 /// The keys of the page. The first two need a split brain.
 const KEYS: &[(&str, &str)] =
@@ -44,7 +44,7 @@ pub(super) fn page(
     }
     advice(&mut page, replica, &choices, read);
     for (node, why) in read.iter().flat_map(|copies| &copies.missing) {
-        page.item(2, Line::of(Tone::Warn, format!("{node} not read: {}", why.trim_start_matches(NOT_STARTED))));
+        page.item(2, Line::of(Tone::Warn, format!("{node} not read: {why}")));
     }
     if let Some(read) = read {
         files(&mut page, context, read);

@@ -194,7 +194,7 @@ fn current_keys(app: &App) -> Vec<KeyLabel> {
     let below = app.screen().overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. }));
     match below.last().and_then(Overlay::key_page) {
         Some(KeyPage::Configuration) => [KeyPage::Configuration.help(), KeyPage::Form.help()].concat(),
-        page => page.map(KeyPage::help).unwrap_or_default(),
+        page => page.map_or_default(KeyPage::help),
     }
 }
 

@@ -1,8 +1,9 @@
 //! The page of rolling maintenance: all nodes, and the steps of the current one.
 
 use crate::app::App;
-use crate::forecast::whatif::{Answer, Outlook};
+use crate::forecast::whatif::Answer;
 use crate::model::NodeState;
+use crate::model::claim::Verdict;
 use crate::model::claim::{Claim, ClaimWord};
 use crate::pages::matrix::{put_reason, reboot_verdict};
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
@@ -75,7 +76,7 @@ fn phase_label(phase: &RollingPhase, app: &App) -> String {
     let label = match phase {
         RollingPhase::Checking => "checking",
         RollingPhase::Held(_) => "not safe to reboot now",
-        RollingPhase::Ready(answer) if answer.outlook > Outlook::Fine => answer.outlook.safe(),
+        RollingPhase::Ready(answer) if answer.outlook > Verdict::Healthy => answer.outlook.safe(),
         RollingPhase::Ready(answer) => return claim_of(app, answer).statement(ClaimWord::SafeToReboot),
         RollingPhase::Leaving => "standby in progress",
         RollingPhase::Work => "your work",
@@ -88,7 +89,7 @@ fn phase_label(phase: &RollingPhase, app: &App) -> String {
 
 fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
     let situation = app.session.situation();
-    let node = rolling.node().map(ToString::to_string).unwrap_or_default();
+    let node = rolling.node().map_or_default(ToString::to_string);
     match rolling.phase() {
         RollingPhase::Done => {
             page.heading("Done:");

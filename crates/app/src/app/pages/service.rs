@@ -79,7 +79,7 @@ pub(super) fn takeover_line(node: &NodeName, takeover: &Takeover) -> Line {
 fn volume_row(context: &PageContext<'_>, volume: &VolumeChain) -> Vec<(Tone, String)> {
     let replica = context.cluster.state().replicas.iter().find(|replica| Some(&replica.name) == volume.name.as_ref());
     let copies = replica.and_then(|replica| replica.volumes.iter().map(ReplicaVolume::wanted).max());
-    let detail = copies.map(|copies| format!("{copies} copies")).unwrap_or_default();
+    let detail = copies.map_or_default(|copies| format!("{copies} copies"));
     vec![(Tone::Plain, format!("  {}", volume.primitive)), (Tone::Dim, "DRBD".to_owned()), (Tone::Plain, detail)]
 }
 
@@ -90,7 +90,7 @@ fn part_row(app: &App, part: &Primitive, volumes: &[&VolumeChain]) -> Vec<(Tone,
     vec![
         (Tone::Plain, format!("  {}", part.id)),
         (Tone::Dim, agent.to_owned()),
-        (Tone::Plain, detail.map(ToString::to_string).unwrap_or_default()),
+        (Tone::Plain, detail.map_or_default(ToString::to_string)),
     ]
 }
 

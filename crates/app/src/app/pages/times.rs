@@ -47,7 +47,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
             line = line.and(Tone::Accent, format!("{service} down {length}"));
         }
         page.hanging(start, line);
-        phases::put(&mut page, 2, &figure.map(|figure| figure.phases).unwrap_or_default());
+        phases::put(&mut page, 2, &figure.map_or_default(|figure| figure.phases));
         page.blank();
     }
     if app.times().next().is_none() && app.session.actions().stopwatch().running().is_none() {

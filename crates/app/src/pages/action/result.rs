@@ -110,7 +110,7 @@ fn undo_now(plan: &ActionPlan, session: &Session) -> Undo {
     }
     match undo_refusal(intent, session.situation(), !session.journal_entries().is_empty()) {
         None => undo.clone(),
-        Some(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
+        Some(refusal) => Undo::No(refusal.reasons.into_iter().next().map_or_default(|reason| reason.text)),
     }
 }
 

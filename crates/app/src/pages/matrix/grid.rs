@@ -1,8 +1,9 @@
 //! The table of the matrix: a column for each service, or else a summary of each case.
 
-use crate::forecast::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome};
+use crate::forecast::whatif::{Answer, Matrix, MatrixRow, Question, ResourceOutcome};
 use crate::model::ResourceId;
 use crate::model::claim::ClaimWord;
+use crate::model::claim::Verdict;
 use crate::model::units::{count, joined};
 use crate::situation::Situation;
 use crate::text::builder::{columns, cut_middle};
@@ -191,10 +192,12 @@ impl<'a> Grid<'a> {
 /// What speaks against a case, in a word or two.
 fn objection(answer: &Answer) -> &'static str {
     match answer.outlook {
-        Outlook::Down if answer.quorum == Some(false) => "no quorum",
-        Outlook::Down if answer.services.iter().all(|one| one.fence_device || one.fate != ResourceOutcome::Down) => {
+        Verdict::Critical if answer.quorum == Some(false) => "no quorum",
+        Verdict::Critical
+            if answer.services.iter().all(|one| one.fence_device || one.fate != ResourceOutcome::Down) =>
+        {
             "not safe"
         }
-        outlook => outlook.word(),
+        outlook => outlook.outlook(),
     }
 }

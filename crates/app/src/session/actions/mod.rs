@@ -1,6 +1,6 @@
 //! Actions: one at a time, from the intent to the verdict.
 
-mod audit;
+pub(super) mod audit;
 mod edit;
 mod flow;
 mod leftovers;
@@ -29,7 +29,7 @@ use crate::situation::remark::Refusal;
 use crate::text::LineEdit;
 use crate::wire::{RunId, Stamp};
 
-pub use audit::{Audit, DurationRecord};
+pub(super) use audit::DurationRecord;
 pub(crate) use measured::RecordedTime;
 pub(super) use previewing::PreviewQueries;
 pub use undo_list::StoreReading;

@@ -150,7 +150,7 @@ impl Session {
             return [messages, present].concat();
         }
         if let Some(current) = &self.actions.current {
-            let title = current.stage.plan().map(|plan| plan.title.clone()).unwrap_or_default();
+            let title = current.stage.plan().map_or_default(|plan| plan.title.clone());
             messages.push(match &current.stage {
                 Stage::Over { verdict, .. } => {
                     let notes: Vec<String> = verdict.notes.iter().map(|note| format!("; {note}")).collect();

@@ -137,7 +137,7 @@ impl Session {
     pub(crate) fn drop_drill(&mut self) {
         if let Some(session) = &mut self.drill {
             session.keep_evidence();
-            session.terms = session.drill.take().map(|drill| drill.terms).unwrap_or_default();
+            session.terms = session.drill.take().map_or_default(|drill| drill.terms);
             session.task = None;
         }
     }

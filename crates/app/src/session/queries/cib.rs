@@ -8,9 +8,10 @@ use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery, ShownAnswer};
 use crate::forecast::whatif;
+use crate::model::tools::cib::CibFailure;
 use crate::model::tools::cib::CibReading;
 use crate::model::tools::pacemaker::agents::AgentQuestion;
-use crate::model::{CibVersion, FailCount, QueryAnswer, Text};
+use crate::model::{CibVersion, FailCount, QueryAnswer};
 use crate::observe::{
     configuration_of, is_denied, read_cib, read_cib_sections, read_fail_counts, read_permission_hint,
 };
@@ -54,7 +55,7 @@ pub(super) struct CibRequest {
 #[derive(Debug)]
 struct CibRefusal {
     at: Stamp,
-    why: Text,
+    why: CibFailure,
     /// The version at which the open sections were asked for since.
     sections_at: Option<CibVersion>,
 }
@@ -155,12 +156,12 @@ impl CibQuery {
         if ended.exit.success() {
             let reading = match read_cib(&ended.stdout) {
                 Ok(document) => CibReading::Whole(Arc::new(document.read_at(context.now))),
-                Err(error) => CibReading::Failed(Text::from(error.to_string())),
+                Err(error) => CibReading::Failed(CibFailure::new(error.to_string(), "")),
             };
             store(reading, read_fail_counts(&ended.stdout), context);
             return;
         }
-        let why = Text::from(ended.error_message() + read_permission_hint(&ended.stderr));
+        let why = CibFailure::new(ended.error_message(), read_permission_hint(&ended.stderr));
         if is_denied(&ended.stderr) {
             self.refusal = Some(CibRefusal { at: context.now, why: why.clone(), sections_at: None });
             if matches!(context.cluster.cib(), CibReading::Partial { .. }) {

@@ -13,6 +13,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
+use crate::wire::Exit;
 use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long copies that were read need not be read again.
@@ -168,6 +169,7 @@ impl NodeQuery for Option<CopiesQuery> {
             return ModelChange::None;
         }
         let result = match read_copies(nonce, &ended.stdout, &copies.name, context.now) {
+            Err(_) if let Exit::NotStarted(why) = &ended.exit => Err(Text::from(why.to_string())),
             Err(_) if !ended.exit.success() => Err(Text::from(ended.error_message())),
             result => result,
         };

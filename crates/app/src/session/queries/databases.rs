@@ -142,7 +142,7 @@ impl DatabaseQuery {
 fn ask(instance: AskedInstance, role: CopyRole, round: &mut DatabaseRound, context: &mut SessionContext) {
     let cluster = &context.cluster;
     let set = cluster.databases().of(&instance.database).filter(|_| !cluster.is_recorded());
-    let question = set.map(|set| cluster.published(set, &instance.node).question(role)).unwrap_or_default();
+    let question = set.map_or_default(|set| cluster.published(set, &instance.node).question(role));
     if question.is_empty() {
         return;
     }

@@ -181,12 +181,11 @@ impl EquipmentQuery {
         if document.map(Arc::as_ptr) == self.document.as_ref().map(Arc::as_ptr) {
             return false;
         }
-        self.needs = document.map(|document| ServiceNeeds::of(document.configuration())).unwrap_or_default();
-        self.data = document.map(|document| data_layout(document.configuration(), cluster)).unwrap_or_default();
+        self.needs = document.map_or_default(|document| ServiceNeeds::of(document.configuration()));
+        self.data = document.map_or_default(|document| data_layout(document.configuration(), cluster));
         self.mistakes = document
             .filter(|_| cluster.whole_cib().is_some())
-            .map(|document| mistakes(document, cluster.agents()))
-            .unwrap_or_default();
+            .map_or_default(|document| mistakes(document, cluster.agents()));
         self.document = document.cloned();
         true
     }
@@ -284,7 +283,7 @@ impl EquipmentQuery {
                 .any(|row| row.state != NodeState::Online && !cluster.return_obstacles(&row.name, now).is_empty())
             || inspection.problems.iter().any(|problem| problem.severity > Severity::Info)
             || inspection.programs.finds_any_missing()
-            || inspection.standbys.iter().any(|standby| !standby.lacks.is_empty() && standby.is_next(cluster))
+            || inspection.spares.iter().any(|spare| !spare.lacks.is_empty() && spare.is_next(cluster))
     }
 
     /// Reading a volume delays its unmounting, and hangs while DRBD is suspended. So that is done only if it can show something.
@@ -345,7 +344,7 @@ impl EquipmentQuery {
     fn publish(&self, cluster: &mut Cluster) -> ModelChange {
         let mut inspection = inspect(cluster, &self.reports, DataCheck::of(&self.data, &self.equipments()));
         if let Some(status) = self.status.as_ref().filter(|_| !cluster.is_recorded()) {
-            inspection.standbys = compare(status, &self.needs, &self.equipments());
+            inspection.spares = compare(status, &self.needs, &self.equipments());
             inspection.is_compared = true;
             inspection.unread = unread_members(status, &self.equipments());
         }
@@ -358,7 +357,7 @@ impl EquipmentQuery {
         if let Some(recorded) = self.document.as_ref().filter(|_| cluster.whole_cib().is_none()) {
             inspection.chains.program_logs = program_logs(recorded.configuration(), &inspection.hosts);
         }
-        self.validations.add_to(&mut inspection.standbys);
+        self.validations.add_to(&mut inspection.spares);
         inspection.problems.extend_from_slice(&self.mistakes);
         let mounts = self.assets.iter().filter(|asset| asset.kind == AssetKind::MountPoint);
         inspection.mount_points.extend(mounts.map(|asset| asset.name.clone()));
@@ -402,7 +401,7 @@ impl Session {
     }
 
     /// Lets the agents of each service check its next node, by the present answers about the next failover.
-    pub fn validate_standbys(&mut self) -> Vec<Effect> {
+    pub fn validate_spares(&mut self) -> Vec<Effect> {
         let query = &mut self.queries.equipment;
         query.validations.start(&query.reports, &mut self.context);
         query.publish(&mut self.context.cluster);

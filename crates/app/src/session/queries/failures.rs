@@ -146,8 +146,8 @@ impl FailureQuery {
         }
         let now = context.now;
         let status = context.cluster.state().status.as_deref();
-        let mut wanted = status.map(|status| wanted_logs(status, &context.cluster, now)).unwrap_or_default();
-        for past in context.cluster.open_incident(now).map(PastIncident::first_failures).unwrap_or_default() {
+        let mut wanted = status.map_or_default(|status| wanted_logs(status, &context.cluster, now));
+        for past in context.cluster.open_incident(now).map_or_default(PastIncident::first_failures) {
             let log = log_of(&past.failure, &context.cluster);
             wanted.extend(log.filter(|log| wanted.iter().all(|known| known.key != log.key)));
         }

@@ -102,7 +102,7 @@ impl Queries {
             return;
         }
         let before = self.logs.take().filter(|before| before.of == of);
-        let lines = before.map(|before| before.lines).unwrap_or_default();
+        let lines = before.map_or_default(|before| before.lines);
         let logs = self.logs.insert(Logs {
             of,
             since: context.now,

@@ -1,4 +1,4 @@
-//! What the configuration of the cluster says: its CIB, options, constraints, restrictions and tickets, and the mark of a run.
+//! The configuration of the cluster: its CIB, options, constraints, restrictions and tickets, and the mark of a run.
 
 use std::sync::Arc;
 
@@ -120,7 +120,7 @@ impl Cluster {
 
     /// `None`: there is no status. It need not list a ticket that was never granted.
     pub fn ticket(&self, name: &str) -> Option<TicketState> {
-        Some(self.source()?.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))
+        Some(self.source()?.status()?.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))
     }
 
     /// The missing ticket that explains why a primitive is blocked; `None`: there is none, or a stop has failed too.

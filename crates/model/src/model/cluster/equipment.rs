@@ -20,7 +20,7 @@ use crate::model::tools::assets::{Asset, AssetKind};
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
 
-pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts, unread_members};
+pub use comparison::{Lack, SpareComparison, compare, have_same_accounts, unread_members};
 use data::DataReport;
 pub use data::{DataCheck, LocalData};
 pub(crate) use data::{DataTrace, TraceKind};
@@ -117,12 +117,12 @@ pub struct Inspection {
     /// The checks that lack their data, each with what is missing.
     pub(crate) unchecked: Vec<(Rule, Text)>,
     /// Only those with something to report.
-    pub standbys: Vec<StandbyComparison>,
+    pub spares: Vec<SpareComparison>,
     pub programs: ProgramCheck,
     pub troubles: Vec<TroubleComparison>,
     /// Of all nodes, the most frequent first.
     pub(crate) repeated_lines: Vec<RepeatedLine>,
-    /// Whether the standbys were compared at all.
+    /// Whether the spares were compared at all.
     pub is_compared: bool,
     /// The members that are online and have sent no report, each with the reason.
     pub unread: BTreeMap<NodeName, MissingReport>,

@@ -19,8 +19,7 @@ impl Cluster {
 
     /// How many resources the status counts, but does not list.
     pub fn unlisted_resources(&self) -> usize {
-        let source = self.state().source.as_ref().and_then(|(node, _)| self.views().get(node));
-        source.map_or(0, |view| view.unlisted_resources)
+        self.state().status.as_ref().map_or(0, |status| status.unlisted_resources)
     }
 
     /// What the verdict needs and lacks: resources in the status, or the data of those nodes.

@@ -1,12 +1,13 @@
 //! The line beside the verdict: the worst finding in short, or the size of a healthy cluster.
 
-use super::findings::{Finding, FindingGroup, Rule, Topic, Verdict};
+use super::findings::{Finding, FindingGroup, Rule, Topic};
 use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::down_title::{DownState, DownTitle};
 use crate::model::cluster::reducer::Cluster;
 use crate::model::reports::connection::Feed;
 use crate::model::tools::pacemaker::member::NodeState;
 use crate::model::tools::pacemaker::resource::{Item, Primitive};
+use crate::model::values::claim::Verdict;
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::model::values::units::{count, list};
@@ -206,7 +207,7 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
     // An obstacle to a failover becomes a finding only with the next refresh.
-    if let Some(objection) = cluster.health().objection().filter(|own| own.standing.exit_code() > 0) {
+    if let Some(objection) = cluster.health().objection().filter(|own| own.standing.verdict() != Verdict::Healthy) {
         return Text::from(objection.description());
     }
     let Some(status) = &cluster.state().status else {

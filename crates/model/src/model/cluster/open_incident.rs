@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::findings::Rule;
 use crate::model::cluster::reducer::Cluster;
+use crate::model::reports::view::View;
 use crate::model::tools::cib::CibDocument;
 use crate::model::tools::pacemaker::quotations::LoggedLine;
 use crate::model::tools::pacemaker::status::Failure;
@@ -129,7 +130,8 @@ impl Cluster {
     /// Whether one status shows a move or a first recovery under way: operations run, none is old, and nothing has happened twice.
     pub fn is_making_progress(&self, now: Stamp) -> bool {
         let Some((view, status)) = self.source().zip(self.state().status.as_ref()) else { return false };
-        let starts = view.running_operations.iter().map(|running| self.by_clock_of(&running.node, running.began_epoch));
+        let starts =
+            view.running_operations().iter().map(|running| self.by_clock_of(&running.node, running.began_epoch));
         let mut fenced = BTreeSet::new();
         !self.is_recorded()
             && status.primitives().any(|part| part.role.is_moving())
@@ -140,7 +142,7 @@ impl Cluster {
 
     /// Whether an operation of a resource has run for longer than counts as progress.
     pub(in crate::model) fn has_old_operation(&self, id: &ResourceId, now: Stamp) -> bool {
-        let mut running = self.source().into_iter().flat_map(|view| &view.running_operations);
+        let mut running = self.source().into_iter().flat_map(View::running_operations);
         running.any(|own| {
             own.resource == *id && now.since(self.by_clock_of(&own.node, own.began_epoch)) >= YOUNG_OPERATION
         })

@@ -33,7 +33,7 @@ impl Cluster {
         };
         let key = self.log_key(failure);
         // The agent can only tell that its program has failed, so the program comes first.
-        let mut lines = self.program_lines(&key).map(|log| log.of_failure(failure)).unwrap_or_default();
+        let mut lines = self.program_lines(&key).map_or_default(|log| log.of_failure(failure));
         lines.extend(self.failure_details().journals.get(&key).into_iter().flat_map(UnitJournal::lines));
         // The start of a fence device is a monitor.
         let is_device = matches!(key.subject, AgentSubject::FenceDevice(_));
@@ -71,8 +71,7 @@ impl Cluster {
         let logs = &self.failure_details().logs;
         let Some(log) = logs.get(key) else { return Vec::new() };
         let all = logs.iter().filter(|(other, _)| other.subject == key.subject).flat_map(|(_, log)| &log.runs);
-        let mut lines =
-            log.runs.iter().rfind(|run| is_wanted(run)).map(|run| run.unusual_lines(all)).unwrap_or_default();
+        let mut lines = log.runs.iter().rfind(|run| is_wanted(run)).map_or_default(|run| run.unusual_lines(all));
         let unread = if log.is_denied { Some("no permission") } else { log.failure.as_deref() };
         lines.extend(
             unread.map(|why| LoggedLine::new("log of Pacemaker", &format!("not read: {why}"), LineWeight::Routine)),

@@ -40,6 +40,7 @@ use crate::model::tools::outage::planned_stop::{Audience, PlannedStop};
 use crate::model::tools::outage::stored::{Forecasts, StoredReport};
 use crate::model::tools::pacemaker::agents::Agents;
 use crate::model::tools::pacemaker::status::PacemakerStatus;
+use crate::model::values::claim::Verdict;
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
@@ -70,7 +71,7 @@ pub struct Cluster {
     current_facts: BTreeMap<FactKey, Reported>,
     differing: BTreeMap<FactKey, Stamp>,
     is_working: bool,
-    pub(crate) since: BTreeMap<FindingKey, Stamp>,
+    since: BTreeMap<FindingKey, Stamp>,
     due: Vec<Stamp>,
     state: ClusterState,
     volume_agents: VolumeAgents,
@@ -85,7 +86,7 @@ pub struct Cluster {
     /// The latest DC changes, oldest first.
     dc_changes: VecDeque<(Stamp, NodeName)>,
     /// The last known DC, and the one before the last of these changes.
-    pub(crate) dc: Option<NodeName>,
+    dc: Option<NodeName>,
     dc_before: Option<NodeName>,
     /// When a short DC change that was reverted was last ignored.
     dc_returned: Option<Stamp>,
@@ -162,12 +163,6 @@ impl Cluster {
     /// The rates of a running resync in KiB/s, oldest first: a point every 2 s.
     pub fn resync_rates(&self, name: &DrbdName, target: &NodeName) -> &[u64] {
         self.resync_rates.trail(name, target)
-    }
-
-    /// When the last points of the trail of a link were measured, oldest first.
-    pub fn latency_times(&self, link: &crate::model::state::LinkRow) -> &[Stamp] {
-        let source = self.views.values().find(|view| view.latency_trail.values().any(|trail| *trail == link.trail));
-        source.map_or(&[], |view| &view.latency_times)
     }
 
     /// When the first Pacemaker status arrived; `None`: not yet. The state before is unknown.
@@ -448,7 +443,7 @@ impl Cluster {
 
     /// The services that are down while the verdict is still healthy, as in a short move.
     pub fn moving_services(&self) -> &[ResourceId] {
-        if !self.moving.is_empty() && self.verdict() == super::findings::Verdict::Healthy { &self.moving } else { &[] }
+        if !self.moving.is_empty() && self.verdict() == Verdict::Healthy { &self.moving } else { &[] }
     }
 
     /// The services that should run and do not by the last status, each by the id of its whole group or clone.
@@ -539,12 +534,12 @@ impl Cluster {
 
     /// Whether the status has a start, a stop, a probe or another single operation without a result.
     pub fn has_running_operations(&self) -> bool {
-        self.source().is_some_and(|view| !view.running_operations.is_empty())
+        self.source().is_some_and(|view| !view.running_operations().is_empty())
     }
 
     /// Whether a primitive is stopped only for a restart or a deletion, by any session of hatui.
     pub fn is_stopped_temporarily(&self, id: &crate::model::values::ids::ResourceId) -> bool {
-        self.source().is_some_and(|view| view.temporary_stops.contains(id))
+        self.state.status.as_ref().is_some_and(|status| status.temporary_stops.contains(id))
     }
 
     /// What must be started if a temporary stop keeps this service down: the service, or a member of its group.

@@ -76,7 +76,7 @@ impl<'a> ResourceIndex<'a> {
     }
 
     pub fn parts(&self, id: &ResourceId) -> &[&'a Primitive] {
-        self.get(id).map(|found| found.parts.as_slice()).unwrap_or_default()
+        self.get(id).map_or_default(|found| found.parts.as_slice())
     }
 
     pub fn is_in(&self, id: &ResourceId, root: &Item) -> bool {

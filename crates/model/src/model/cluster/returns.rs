@@ -225,7 +225,7 @@ impl Cluster {
         if !found.is_empty() {
             return found;
         }
-        for one in self.readiness().inspection.standbys.iter().filter(|one| one.standby == *node) {
+        for one in self.readiness().inspection.spares.iter().filter(|one| one.spare == *node) {
             if let Some(lack) = one.obstacle()
                 && self.locations_allow(&one.service, node, now) != Some(false)
             {

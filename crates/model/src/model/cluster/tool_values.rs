@@ -2,17 +2,21 @@
 
 use crate::model::cluster::reducer::Cluster;
 use crate::model::reports::connection::Feed;
-use crate::model::reports::values::{CONNECTIVITY, ToolValue, ValueSubject};
+use crate::model::tools::tool_value::{CONNECTIVITY, ToolValue, ValueSubject};
 use crate::model::values::ids::{DrbdName, NodeName};
 use crate::wire::Stamp;
 
 impl Cluster {
     /// The current values, each with the node that reports it. Those of Pacemaker come from the source of the status.
     pub fn tool_values(&self, now: Stamp) -> Vec<(&NodeName, &ToolValue)> {
-        let of_drbd = self.views().values().filter(|view| view.drbd.is_some()).map(|view| (view, Feed::Drbd));
+        let of_drbd =
+            self.views().values().filter_map(|view| Some((view, Feed::Drbd, &view.drbd.as_ref()?.value.values)));
+        let of_pacemaker = self.source().and_then(|view| Some((view, Feed::Pacemaker, &view.status()?.values)));
         let mut all = Vec::new();
-        for (view, feed) in of_drbd.chain(self.source().map(|view| (view, Feed::Pacemaker))) {
-            if let (Some(values), Some(node), true) = (view.values.get(&feed), view.name(), view.is_fresh(feed, now)) {
+        for (view, feed, values) in of_drbd.chain(of_pacemaker) {
+            if let Some(node) = view.name()
+                && view.is_fresh(feed, now)
+            {
                 all.extend(values.iter().filter(|value| !self.is_miscounted(value)).map(|value| (node, value)));
             }
         }

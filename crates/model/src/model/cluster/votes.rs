@@ -46,8 +46,8 @@ impl Cluster {
 
     /// Whether another node reports that a member has not registered a quorum device.
     fn is_reported_without_qdevice(&self, voter: &Voter) -> bool {
-        let has_column = |view: &&View| view.quorum.as_ref().is_some_and(|own| own.value.qdevice_votes.is_some());
-        self.ring_views().filter(has_column).any(|view| view.without_qdevice.contains(&voter.id))
+        let mut reports = self.ring_views().filter_map(|view| view.quorum.as_ref());
+        reports.any(|report| report.value.without_qdevice.contains(&voter.id))
     }
 
     /// The total that a member of the shown ring counts: by its own report, or else by those of the others.

@@ -14,9 +14,9 @@ pub fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
         return Fix::advice(error.hint.as_str());
     }
     let name = user.unwrap_or("USER");
-    let as_user = user.map(|user| format!(" as {user}")).unwrap_or_default();
+    let as_user = user.map_or_default(|user| format!(" as {user}"));
     let rules = Fix::from(shell!["sudoers", "--user", name]);
-    match SudoRefusal::of(&error.cause) {
+    match error.sudo_refusal() {
         None => fix![format!("to use sudo{as_user}, "), Remedy::LogIn("add --sudo".to_owned())],
         Some(SudoRefusal::Password) => {
             let in_shell = format!("run this on a terminal; a script needs the rules of `{rules}`");

@@ -55,7 +55,7 @@ pub fn cluster_mismatch(node: &View, other: &View, now: Stamp) -> Option<Text> {
 /// Whether a node name is known to the Pacemaker or Corosync of a node.
 fn lists_node(view: &View, name: &NodeName) -> bool {
     let pacemaker = view.status().is_some_and(|status| status.members.iter().any(|member| member.name == *name));
-    let members = view.quorum.as_ref().map(|stamped| stamped.value.members.as_slice()).unwrap_or_default();
+    let members = view.quorum.as_ref().map_or_default(|stamped| stamped.value.members.as_slice());
     pacemaker || members.iter().any(|voter| voter.name == *name)
 }
 

@@ -52,17 +52,31 @@ pub struct ConnectionError {
     pub cause: Text,
     /// The fix.
     pub hint: Text,
+    pub obstacle: Option<AccessObstacle>,
+}
+
+/// What keeps hatui from a node or its data, where logic needs more than the kind.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AccessObstacle {
+    LoginNeeded,
+    NoFreeSession,
+    UnknownHost,
+    Sudo(SudoRefusal),
+    /// The host has answered with a refusal, so it has power.
+    Refusal,
+    /// A watcher has stopped a tool that printed too much.
+    OutputCut,
 }
 
 impl ConnectionError {
     /// Whether only the user can log in.
     pub fn needs_login(&self) -> bool {
-        self.cause.as_str() == crate::wire::LOGIN_NEEDED
+        self.obstacle == Some(AccessObstacle::LoginNeeded)
     }
 
     /// Whether ssh would ask the user to confirm the host key.
     pub fn is_unknown_host(&self) -> bool {
-        self.kind == ConnectionErrorKind::HostKey && self.cause.contains(crate::wire::UNKNOWN_HOST_KEY)
+        self.obstacle == Some(AccessObstacle::UnknownHost)
     }
 
     /// Whether the node or its jump host was reached, and the login has not passed.
@@ -72,12 +86,18 @@ impl ConnectionError {
 
     /// The problem in a few words.
     pub fn word(&self) -> &'static str {
-        match self.cause.as_str() {
-            crate::wire::LOGIN_NEEDED => "login needed",
-            crate::wire::NO_FREE_SESSION => "no free ssh session",
-            _ if self.is_unknown_host() => "host key unknown",
-            cause => SudoRefusal::of(cause).map_or(self.kind.word(), SudoRefusal::cause),
+        match self.obstacle {
+            Some(AccessObstacle::LoginNeeded) => "login needed",
+            Some(AccessObstacle::NoFreeSession) => "no free ssh session",
+            Some(AccessObstacle::UnknownHost) => "host key unknown",
+            Some(AccessObstacle::Sudo(refusal)) => refusal.cause(),
+            Some(AccessObstacle::Refusal | AccessObstacle::OutputCut) | None => self.kind.word(),
         }
+    }
+
+    /// Why sudo does not start the tools.
+    pub fn sudo_refusal(&self) -> Option<SudoRefusal> {
+        if let Some(AccessObstacle::Sudo(refusal)) = self.obstacle { Some(refusal) } else { None }
     }
 
     /// The problem as that of a tool: `crm_mon timed out`.

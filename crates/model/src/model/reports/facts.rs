@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::connection::{Feed, Freshness};
 use super::view::View;
 use crate::model::tools::drbd::replication::{ConnectionState, DiskState, DrbdRole, Replication};
+use crate::model::tools::pacemaker::member::NodeState;
 use crate::model::tools::pacemaker::resource::{Item, Role};
 use crate::model::tools::pacemaker::simulation::placements_of;
 use crate::model::tools::pacemaker::status::{Dc, FenceStatus};
@@ -108,6 +109,10 @@ impl fmt::Display for FactKey {
 pub enum Fact {
     /// One word.
     Word(Text),
+    /// A word with which a node says that it does not know the state. It contradicts no other node.
+    Unknown(Text),
+    /// The latest fencing of a node. `has_failed`: it, or the attempt before a pending one.
+    Fencing { description: Text, is_pending: bool, has_failed: bool },
     /// Names of nodes.
     Names(BTreeSet<NodeName>),
     /// The nodes where a resource is active, with its role; empty: stopped.
@@ -115,16 +120,23 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// Whether the node reports the state as unknown: that contradicts no other node.
     pub fn is_unknown(&self) -> bool {
-        matches!(self, Self::Word(word) if matches!(word.as_str(), "DUnknown" | "Unknown" | "unknown" | "Consistent"))
+        matches!(self, Self::Unknown(_))
+    }
+
+    fn of_state(word: &str, is_known: bool) -> Self {
+        if is_known { Self::Word(Text::new(word)) } else { Self::Unknown(Text::new(word)) }
+    }
+
+    fn of_disk(disk: &DiskState) -> Self {
+        Self::of_state(disk.word(), !matches!(disk, DiskState::DUnknown | DiskState::Consistent))
     }
 }
 
 impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Word(word) => f.write_str(word),
+            Self::Word(word) | Self::Unknown(word) | Self::Fencing { description: word, .. } => f.write_str(word),
             Self::Names(names) => {
                 let names: Vec<_> = names.iter().map(NodeName::as_str).collect();
                 f.write_str(&names.join(" "))
@@ -183,7 +195,8 @@ fn pacemaker_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
     insert_word(facts, FactKey::Dc, status.dc.name().map(NodeName::as_str).or(no_dc));
     insert_word(facts, FactKey::Maintenance, status.options.maintenance_mode.map(|on| if on { "on" } else { "off" }));
     for member in &status.members {
-        insert_word(facts, FactKey::Node(member.name.clone()), Some(member.state().word()));
+        let state = member.state();
+        facts.insert(FactKey::Node(member.name.clone()), Fact::of_state(state.word(), state != NodeState::Unknown));
     }
     facts
         .extend(placements_of(&status.resources).into_iter().map(|(id, on)| (FactKey::Resource(id), Fact::Places(on))));
@@ -206,7 +219,9 @@ fn pacemaker_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
             Some(failed) => Text::from(format!("{}, last attempt {}", event.description(), failed.outcome())),
             None => event.description(),
         };
-        facts.insert(FactKey::Fencing(event.target.clone()), Fact::Word(description));
+        let is_pending = event.status == FenceStatus::Pending;
+        let has_failed = event.status == FenceStatus::Failed || failed.is_some();
+        facts.insert(FactKey::Fencing(event.target.clone()), Fact::Fencing { description, is_pending, has_failed });
     }
 }
 
@@ -232,11 +247,13 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
     for (name, resource) in &drbd.value.resources {
         let role = |node: &NodeName| FactKey::DrbdRole(name.clone(), node.clone());
         let disk = |volume: u32, node: &NodeName| FactKey::Disk(name.clone(), volume, node.clone());
-        insert_word(facts, role(me), resource.role.as_ref().map(DrbdRole::word));
+        if let Some(reported) = &resource.role {
+            facts.insert(role(me), Fact::of_state(reported.word(), *reported != DrbdRole::Unknown));
+        }
         for (&number, volume) in &resource.volumes {
             // A node that is diskless on purpose has no copy.
             let reported = volume.disk.as_ref().filter(|_| volume.client != Some(true));
-            insert_word(facts, disk(number, me), reported.map(DiskState::word));
+            facts.extend(reported.map(|state| (disk(number, me), Fact::of_disk(state))));
         }
         for peer in resource.peers.values() {
             let named = peer.name.as_ref().map(|host| names.get(host.as_str()).unwrap_or(host));
@@ -250,7 +267,7 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
             for (&number, volume) in &peer.volumes {
                 let has_copy = linked && volume.client != Some(true);
                 let reported = volume.disk.as_ref().filter(|disk| has_copy && **disk != DiskState::DUnknown);
-                insert_word(facts, disk(number, other), reported.map(DiskState::word));
+                facts.extend(reported.map(|state| (disk(number, other), Fact::of_disk(state))));
                 let key = FactKey::Replication(name.clone(), number, me.clone(), other.clone());
                 insert_word(facts, key, volume.replication.as_ref().map(Replication::word));
             }

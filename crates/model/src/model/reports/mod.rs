@@ -11,5 +11,4 @@ pub mod machine;
 pub mod observation;
 pub(crate) mod status_changes;
 pub(super) mod status_refresh;
-pub mod values;
 pub(super) mod view;

@@ -8,11 +8,13 @@ use std::sync::Arc;
 
 use super::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness};
 use super::machine::{MachineFact, MachineReport, MachineUpdate};
-use super::observation::{DrbdMode, Identity, Latest, Observation, Observed};
+use super::observation::{CibHeader, DrbdMode, Identity, KernelMismatch, Observation, Observed, TotemTimers};
 use super::status_refresh::MAX_HOLD;
-use crate::model::tools::corosync::{Latencies, Voter};
+use crate::model::tools::corosync::{Latencies, Link, QuorumStatus, ReachablePeers, Voter};
+use crate::model::tools::drbd::replication::{DrbdPolicies, DrbdStatus};
 use crate::model::tools::drbd::split::CopyReport;
-use crate::model::tools::pacemaker::status::PacemakerStatus;
+use crate::model::tools::pacemaker::config::{ClusterOption, Location, NodeAttribute, Relations};
+use crate::model::tools::pacemaker::status::{PacemakerStatus, RunningOperation};
 use crate::model::values::bounds::TOOLS;
 use crate::model::values::ids::{DrbdName, NodeId, NodeName, RingId};
 use crate::model::values::text::Text;
@@ -38,7 +40,7 @@ pub struct ToolFailure {
     pub(super) missing_frames: BTreeSet<Text>,
 }
 
-/// All data of one node. The latest values ([`Latest`]) are accessible as fields.
+/// All data of one node. A value that is `None` is unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about a node")]
 pub struct View {
@@ -76,7 +78,36 @@ pub struct View {
     pub status_price: core::time::Duration,
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
-    latest: Latest,
+    /// The version of the CIB.
+    pub cib: Option<Stamped<CibHeader>>,
+    /// All location constraints.
+    pub locations: Option<Stamped<Vec<Location>>>,
+    /// All constraints between resources.
+    pub relations: Option<Stamped<Relations>>,
+    /// All cluster options in the CIB.
+    pub options: Option<Stamped<Vec<ClusterOption>>>,
+    /// All permanent node attributes.
+    pub node_attributes: Option<Stamped<Vec<NodeAttribute>>>,
+    /// Quorum and membership.
+    pub quorum: Option<Stamped<QuorumStatus>>,
+    /// The links of this node.
+    pub links: Option<Stamped<Vec<Link>>>,
+    /// The reachable peers, with their addresses.
+    pub reach: Option<Stamped<ReachablePeers>>,
+    /// The latency of the links.
+    pub latency: Option<Stamped<Latencies>>,
+    /// The node ids by the addresses in Corosync's node list.
+    pub node_list: Option<Stamped<BTreeMap<Text, NodeId>>>,
+    /// The state of `drbd.service` in systemd (`enabled`, `disabled`, `masked`, …).
+    pub drbd_service: Option<Stamped<Text>>,
+    /// The configuration of all DRBD resources.
+    pub drbd_policies: Option<Stamped<BTreeMap<DrbdName, DrbdPolicies>>>,
+    /// The LVM snapshots that keep the copy which the end of a split brain has discarded: `GROUP/VOLUME`.
+    pub snapshots: Option<Stamped<Vec<Text>>>,
+    /// The kernel of the next boot, if it lacks the DRBD that is loaded.
+    pub kernel_mismatch: Option<Stamped<Option<KernelMismatch>>>,
+    /// The DRBD status.
+    pub drbd: Option<Stamped<Arc<DrbdStatus>>>,
     /// A record does not get old, however long hatui takes to read it.
     pub(in crate::model) is_recorded: bool,
     /// When the last Pacemaker status and the last votes arrived. The times stay when a stopped daemon invalidates the data.
@@ -85,12 +116,6 @@ pub struct View {
     pub(in crate::model) changes: crate::model::reports::status_changes::StatusChanges,
     /// Its CIB while Pacemaker does not run.
     pub(in crate::model) last_cib: Option<crate::model::tools::outage::planned_stop::LastCib>,
-    pub(in crate::model) tickets: Option<crate::model::tools::pacemaker::tickets::TicketStates>,
-    pub(in crate::model) running_operations: Vec<crate::model::tools::pacemaker::status::RunningOperation>,
-    pub(in crate::model) temporary_stops: Vec<crate::model::values::ids::ResourceId>,
-    /// The members that have registered no quorum device. It counts only while this node reports one.
-    pub(in crate::model) without_qdevice: Vec<NodeId>,
-    pub(in crate::model) values: BTreeMap<Feed, Vec<super::values::ToolValue>>,
     /// The names that Pacemaker has given to the members of its rings. Corosync prints what an address resolves to.
     member_names: BTreeMap<NodeId, NodeName>,
     /// The names or addresses that Corosync has printed for the members, before Pacemaker's names replaced them.
@@ -98,9 +123,7 @@ pub struct View {
     /// Whether its status is from a watcher that has ended.
     pub(in crate::model) awaits_status: bool,
     pub(crate) machine: MachineReport,
-    pub timers: super::observation::TotemTimers,
-    /// How many resources its status counts, but does not list.
-    pub(in crate::model) unlisted_resources: usize,
+    pub timers: Option<TotemTimers>,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(crate::model::values::ids::NodeId, u32), Vec<u32>>,
     /// When the latest of those averages arrived.
@@ -122,14 +145,6 @@ const UNREADABLE_SHOWN: core::time::Duration = core::time::Duration::from_secs(1
 
 /// How many latency averages are kept.
 const TRAIL_LENGTH: usize = 60;
-
-impl core::ops::Deref for View {
-    type Target = Latest;
-
-    fn deref(&self) -> &Latest {
-        &self.latest
-    }
-}
 
 /// What Corosync has printed for a member, without the scope of an IPv6 address, which differs at each call.
 fn printed_name(voter: &Voter) -> Option<(NodeId, NodeName)> {
@@ -211,6 +226,12 @@ impl View {
         self.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().ok())
     }
 
+    /// The operations without a result. Those of a status that is held back count: the cluster is not idle meanwhile.
+    pub(in crate::model) fn running_operations(&self) -> &[RunningOperation] {
+        let newest = self.held_status.as_ref().map(|held| &held.value).or(self.status());
+        newest.map_or(&[], |status| &status.running_operations)
+    }
+
     /// Whether its Pacemaker has not joined the cluster: it is not running, or has found no DC since its start.
     pub fn is_starting(&self) -> bool {
         match self.pacemaker.as_ref().map(|stamped| &stamped.value) {
@@ -226,7 +247,7 @@ impl View {
         if headers_only {
             (self.pacemaker, self.held_status) = (None, None);
             if self.is_remote {
-                self.latest.cib = None;
+                self.cib = None;
                 self.clear_failures(Feed::Pacemaker, |_, _| true);
             }
         }
@@ -293,15 +314,7 @@ impl View {
             }
             // This status was sent before the node switched to headers.
             Observed::Pacemaker(_) | Observed::NoPacemaker(_) if self.headers_only => {}
-            Observed::Pacemaker(status) => {
-                let was_collected = self.held_status.take().is_some();
-                self.clear_failures(Feed::Pacemaker, |tool, _| tool == "crm_mon");
-                let took = self.query_duration.take().unwrap_or_default();
-                store(&mut self.pacemaker, Ok(Arc::clone(status)), at);
-                if was_collected || self.pacemaker.as_ref().is_some_and(|stamped| stamped.since == at) {
-                    self.looked = Some(at.before(took));
-                }
-            }
+            Observed::Pacemaker(status) => self.take_status(status, at),
             Observed::Took(took) => (self.query_duration, self.status_time) = (Some(*took), *took),
             Observed::Price(price) => self.status_price = *price,
             Observed::NoPacemaker(error) => {
@@ -309,46 +322,23 @@ impl View {
                 store(&mut self.pacemaker, Err(error.clone()), at);
             }
             Observed::Clock(ahead) => self.take_clock(*ahead, at),
-            Observed::Tickets(tickets) => self.tickets = Some(Arc::clone(tickets)),
-            Observed::RunningOperations(running) => self.running_operations.clone_from(running),
-            Observed::WithoutQdevice(ids) => self.without_qdevice.clone_from(ids),
-            Observed::TemporaryStops(ids) => self.temporary_stops.clone_from(ids),
-            Observed::UnlistedResources(count) => self.unlisted_resources = *count,
-            Observed::Values(feed, values) => drop(self.values.insert(*feed, values.clone())),
             Observed::Machine(update) => self.machine.add(update, at),
-            Observed::Timers(timers) => self.timers = *timers,
+            Observed::Timers(timers) => self.timers = Some(*timers),
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::Remote => self.is_remote = true,
             Observed::PromptedLogin => self.prompted_login = Some(at),
             Observed::LoginUser(user) => self.login_user = Some(user.clone()),
-            Observed::DrbdLost => self.latest.drbd = None,
+            Observed::DrbdLost => self.drbd = None,
             Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);
                 // Another query is used now.
                 self.clear_failures(Feed::Drbd, |tool, _| tool == "drbdsetup");
                 if *mode == DrbdMode::Absent {
-                    self.latest.drbd = None;
+                    self.drbd = None;
                 }
             }
             Observed::Versions(versions) => self.versions.clone_from(versions),
-            Observed::ToolFailed(feed, tool, _, _)
-                if self.failing.len() >= TOOLS && !self.failing.contains_key(&(*feed, tool.clone())) =>
-            {
-                let message = format!("more than {TOOLS} failing tools: the rest ignored");
-                self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
-            }
-            Observed::ToolFailed(feed, tool, kind, error) => {
-                let new = || ToolFailure { value: error.clone(), since: at, missing_frames: BTreeSet::new() };
-                let failing = self.failing.entry((*feed, tool.clone())).or_insert_with(new);
-                if failing.value != *error {
-                    (failing.value, failing.since) = (error.clone(), at);
-                }
-                if failing.missing_frames.len() < TOOLS {
-                    failing.missing_frames.insert(kind.clone());
-                }
-                self.forget(kind);
-                self.propagate_denied();
-            }
+            Observed::ToolFailed(feed, tool, kind, error) => self.take_failure(*feed, tool, kind, error, at),
             Observed::ToolWorks(feed, tool, kind) => {
                 self.clear_failures(*feed, |failed_tool, detail| failed_tool == &**tool && detail == &**kind);
             }
@@ -360,18 +350,61 @@ impl View {
             }
             Observed::Latency(latencies) => {
                 self.extend_trails(latencies, at);
-                self.latest.take(&observation.seen, at);
+                store(&mut self.latency, latencies.clone(), at);
             }
             Observed::Quorum(quorum) => {
                 self.printed_names = quorum.members.iter().filter_map(printed_name).collect();
-                self.latest.take(&observation.seen, at);
+                store(&mut self.quorum, quorum.clone(), at);
             }
-            fact => self.latest.take(fact, at),
+            Observed::Constraints { locations, relations } => {
+                store(&mut self.locations, locations.clone(), at);
+                store(&mut self.relations, relations.clone(), at);
+            }
+            Observed::Cib(header) => store(&mut self.cib, *header, at),
+            Observed::Drbd(status) => store(&mut self.drbd, Arc::clone(status), at),
+            Observed::Options(options) => store(&mut self.options, options.clone(), at),
+            Observed::NodeAttributes(attributes) => store(&mut self.node_attributes, attributes.clone(), at),
+            Observed::Links(links) => store(&mut self.links, links.clone(), at),
+            Observed::Reach(peers) => store(&mut self.reach, peers.clone(), at),
+            Observed::NodeList(list) => store(&mut self.node_list, list.clone(), at),
+            Observed::DrbdService(state) => store(&mut self.drbd_service, state.clone(), at),
+            Observed::DrbdPolicies(policies) => store(&mut self.drbd_policies, policies.clone(), at),
+            Observed::Snapshots(snapshots) => store(&mut self.snapshots, snapshots.clone(), at),
+            Observed::KernelMismatch(mismatch) => store(&mut self.kernel_mismatch, mismatch.clone(), at),
         }
         self.note_answer(&observation.seen, at);
         if matches!(observation.seen, Observed::Pacemaker(_) | Observed::NoPacemaker(_)) {
             self.note_status_changes(at);
         }
+    }
+
+    fn take_status(&mut self, status: &Arc<PacemakerStatus>, at: Stamp) {
+        let was_collected = self.held_status.take().is_some();
+        self.clear_failures(Feed::Pacemaker, |tool, _| tool == "crm_mon");
+        let took = self.query_duration.take().unwrap_or_default();
+        store(&mut self.pacemaker, Ok(Arc::clone(status)), at);
+        if was_collected || self.pacemaker.as_ref().is_some_and(|stamped| stamped.since == at) {
+            self.looked = Some(at.before(took));
+        }
+    }
+
+    fn take_failure(&mut self, feed: Feed, tool: &Text, kind: &Text, error: &ConnectionError, at: Stamp) {
+        let key = (feed, tool.clone());
+        if self.failing.len() >= TOOLS && !self.failing.contains_key(&key) {
+            let message = format!("more than {TOOLS} failing tools: the rest ignored");
+            self.unreadable.insert(feed, Stamped { value: Text::from(message), since: at });
+            return;
+        }
+        let new = || ToolFailure { value: error.clone(), since: at, missing_frames: BTreeSet::new() };
+        let failing = self.failing.entry(key).or_insert_with(new);
+        if failing.value != *error {
+            (failing.value, failing.since) = (error.clone(), at);
+        }
+        if failing.missing_frames.len() < TOOLS {
+            failing.missing_frames.insert(kind.clone());
+        }
+        self.forget(kind);
+        self.propagate_denied();
     }
 
     fn take_clock(&mut self, ahead: i64, at: Stamp) {
@@ -385,9 +418,9 @@ impl View {
         match seen {
             Observed::Beat(_) | Observed::Waiting(..) => true,
             Observed::Machine(MachineUpdate(MachineFact::Usage(_))) => self.machine.usage.is_some(),
-            Observed::Latency(_) => self.latest.latency.is_some(),
+            Observed::Latency(_) => self.latency.is_some(),
             Observed::Drbd(new) => {
-                self.latest.drbd.as_ref().is_some_and(|old| old.value.without_traffic() == new.without_traffic())
+                self.drbd.as_ref().is_some_and(|old| old.value.without_traffic() == new.without_traffic())
             }
             _ => false,
         }
@@ -397,18 +430,16 @@ impl View {
     fn start_feed(&mut self, feed: Feed, identity: &Identity) {
         self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
         self.ended.remove(&feed);
-        self.values.remove(&feed);
         self.unreadable.remove(&feed);
         // A new watcher reports only the snapshots and the mismatch that exist.
-        self.latest.kernel_mismatch.take_if(|_| feed == Feed::Corosync);
-        self.latest.snapshots.take_if(|_| feed == Feed::Corosync);
+        self.kernel_mismatch.take_if(|_| feed == Feed::Corosync);
+        self.snapshots.take_if(|_| feed == Feed::Corosync);
         if feed == Feed::Corosync {
             self.machine = MachineReport::default();
             self.member_names.clear();
         }
         if feed == Feed::Pacemaker {
-            (self.last_cib, self.tickets) = (None, None);
-            self.running_operations.clear();
+            self.last_cib = None;
         }
         self.clear_failures(feed, |_, _| true);
         self.identity = Some(self.identity.take().map_or_else(
@@ -450,7 +481,7 @@ impl View {
     ) -> bool {
         // Another cluster can have the same ring id, but does not know this node under its name.
         let own = self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or(self.host.as_ref());
-        let Some(quorum) = self.latest.quorum.as_mut().map(|quorum| &mut quorum.value) else { return false };
+        let Some(quorum) = self.quorum.as_mut().map(|quorum| &mut quorum.value) else { return false };
         let is_own = |(ring, names): &&(RingId, BTreeMap<NodeId, NodeName>)| {
             Some(ring) == quorum.ring.as_ref() && quorum.local.is_some_and(|id| own.is_some() && names.get(&id) == own)
         };
@@ -521,11 +552,11 @@ impl View {
                 continue;
             }
             match feed {
-                Feed::Pacemaker => (self.pacemaker, self.latest.cib) = (None, None),
+                Feed::Pacemaker => (self.pacemaker, self.cib) = (None, None),
                 Feed::Corosync => {
-                    (self.latest.quorum, self.latest.links, self.latest.reach) = (None, None, None);
+                    (self.quorum, self.links, self.reach) = (None, None, None);
                 }
-                Feed::Drbd => self.latest.drbd = None,
+                Feed::Drbd => self.drbd = None,
             }
         }
     }
@@ -533,11 +564,11 @@ impl View {
     /// Drops the data of a failing tool, so that it does not look current.
     fn forget(&mut self, kind: &str) {
         match kind {
-            "quorum" => self.latest.quorum = None,
-            "links" => self.latest.links = None,
-            "reach" => self.latest.reach = None,
-            "latency" => self.latest.latency = None,
-            "poll" | "status" | "now" => self.latest.drbd = None,
+            "quorum" => self.quorum = None,
+            "links" => self.links = None,
+            "reach" => self.reach = None,
+            "latency" => self.latency = None,
+            "poll" | "status" | "now" => self.drbd = None,
             _ => {}
         }
     }
@@ -570,8 +601,7 @@ pub(in crate::model) fn store<T: PartialEq>(old: &mut Option<Stamped<T>>, value:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::tools::corosync::{QuorumStatus, ReachablePeers};
-    use crate::model::tools::drbd::replication::{DiskState, DrbdResource, DrbdStatus, DrbdVolume};
+    use crate::model::tools::drbd::replication::{DiskState, DrbdResource, DrbdVolume};
 
     fn apply(view: &mut View, second: u64, observed: Observed) {
         view.observe(&Observation {
@@ -582,7 +612,8 @@ mod tests {
     }
 
     fn tool_failed(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
-        let error_kind = ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient") };
+        let error_kind =
+            ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient"), obstacle: None };
         Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), error_kind)
     }
 
@@ -591,7 +622,10 @@ mod tests {
         let drbd = |disk, written_kib| {
             let volume = DrbdVolume { disk: Some(disk), written_kib: Some(written_kib), ..DrbdVolume::default() };
             let resource = DrbdResource { volumes: [(0, volume)].into(), ..DrbdResource::default() };
-            Observed::Drbd(Arc::new(DrbdStatus { resources: [(DrbdName::new("store"), resource)].into() }))
+            Observed::Drbd(Arc::new(DrbdStatus {
+                resources: [(DrbdName::new("store"), resource)].into(),
+                values: Vec::new(),
+            }))
         };
         let mut view = View::default();
         for seen in [drbd(DiskState::UpToDate, 4), Observed::Latency(Latencies::default())] {

@@ -109,8 +109,7 @@ impl Resync {
         let still_since = self.still_since.filter(|_| !self.is_paused() && self.left_kib.is_some())?;
         // DRBD 8.4 reports a verify in steps of 0.1 %: on a large volume, one takes minutes.
         let step = || {
-            let total =
-                self.left_kib?.saturating_mul(10_000).checked_div(10_000_u16.saturating_sub(self.done?).into())?;
+            let total = self.done?.total_with(self.left_kib?)?;
             (total / 1000).checked_div(self.smooth_kib_s.or(self.rate_kib_s)?).map(Duration::from_secs)
         };
         let step = step().filter(|_| self.verify).unwrap_or_default();

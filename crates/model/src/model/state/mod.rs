@@ -137,6 +137,8 @@ pub struct LinkRow {
     pub latency: Option<Latency>,
     /// Its latest averages, oldest first, in microseconds.
     pub trail: Vec<u32>,
+    /// When the last points of the trail were measured, oldest first.
+    pub trail_times: Vec<Stamp>,
     /// The addresses of the two ends.
     pub addresses: (Option<Text>, Option<Text>),
 }
@@ -402,7 +404,7 @@ fn nodes(
             partition: key.and_then(|key| partitions.iter().position(|partition| partition.sources.contains(key))),
         }
     };
-    let members = status.map(|status| status.members.as_slice()).unwrap_or_default();
+    let members = status.map_or_default(|status| status.members.as_slice());
     // Until a node reports its name, its address is compared with the names in the cluster, and with Corosync's node list.
     let by_host = |name: &NodeName| {
         let is_denied_there =
@@ -448,6 +450,7 @@ fn links(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<LinkRow> {
                     b_report: None,
                     latency: None,
                     trail: Vec::new(),
+                    trail_times: Vec::new(),
                     addresses: (None, None),
                 });
                 let (report, address) = if first {
@@ -463,6 +466,7 @@ fn links(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<LinkRow> {
                 {
                     row.latency = Some(*measured);
                     row.trail = view.latency_trail.get(&(*id, link.number)).cloned().unwrap_or_default();
+                    row.trail_times.clone_from(&view.latency_times);
                 }
             }
         }

@@ -9,6 +9,7 @@ use crate::model::tools::drbd::replication::{
 };
 use crate::model::tools::pacemaker::member::Member;
 use crate::model::values::ids::{DrbdName, NodeName};
+use crate::model::values::progress::Progress;
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
 
@@ -74,7 +75,7 @@ pub struct Resync {
     pub verify: bool,
     /// Progress in hundredths of a percent, 0 to 10000; `None`: unknown. Of two ends the one that is further. It decreases
     /// only if DRBD started again.
-    pub done: Option<u16>,
+    pub done: Option<Progress>,
     /// The data left, in KiB.
     pub left_kib: Option<u64>,
     /// The differences that a verify found so far, in KiB; `None`: no verify, or unknown.
@@ -423,7 +424,7 @@ impl CopyPair {
         let done = moving().filter_map(|end_report| end_report.done).max();
         let out_of_sync = moving().filter_map(|end_report| end_report.out_of_sync_kib);
         let (left_kib, found_kib) = if verify {
-            let left = |(done, size): (u16, u64)| size.saturating_mul(10_000_u64.saturating_sub(done.into())) / 10_000;
+            let left = |(done, size): (Progress, u64)| done.left_of(size);
             (done.zip(size_kib).map(left), out_of_sync.max())
         } else if state.is_congested() {
             (self.reports().filter_map(|(.., report)| report.out_of_sync_kib).max(), None)

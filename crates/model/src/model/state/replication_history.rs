@@ -7,6 +7,7 @@ use super::replicas::{CopyPair, Equality, ReplicaSet, Resync, VerifyResult, Volu
 use crate::model::tools::drbd::replication::Replication;
 use crate::model::values::bounds::RESOURCES;
 use crate::model::values::ids::{DrbdName, NodeName};
+use crate::model::values::progress::Progress;
 use crate::wire::Stamp;
 
 /// The time span of the average rate.
@@ -15,9 +16,9 @@ const AVERAGE_WINDOW: Duration = Duration::from_secs(30);
 /// The shortest time for an average rate.
 const MIN_AVERAGE_MS: u64 = 2000;
 
-/// DRBD started again if the progress is smaller by this much, in hundredths of a percent. Between the two ends it differs by
+/// DRBD started again if the progress is smaller by this much, in percent. Between the two ends it differs by
 /// less: DRBD 8.4 counts small resyncs in large steps.
-const RESTART_DROP: u16 = 1000;
+const RESTART_DROP: u16 = 10;
 
 /// The history of replication. It is kept while a resource is not reported.
 #[derive(Debug, Clone, Default)]
@@ -48,7 +49,7 @@ struct ResyncRun {
     start_observed: bool,
     /// The data left at its start, in KiB.
     total_kib: u64,
-    done: Option<u16>,
+    done: Option<Progress>,
     /// The data left in KiB, oldest first: the last 30 s, but at least two values.
     samples: Vec<(Stamp, u64)>,
     progressed_at: Stamp,
@@ -148,9 +149,11 @@ impl ResyncRun {
 
     /// Whether this is still the same run.
     fn is_same(&self, resync: &Resync) -> bool {
-        let fell = self.done.zip(resync.done).is_some_and(|(before, done)| done.saturating_add(RESTART_DROP) <= before);
+        let fell = self.done.zip(resync.done).is_some_and(|(before, done)| done.percent_behind(before) >= RESTART_DROP);
         // Each resync begins with an exchange of the bitmaps, without progress.
-        let begins = resync.done.is_none() && !resync.state.is_moving() && self.done.is_some_and(|done| done > 0);
+        let begins = resync.done.is_none()
+            && !resync.state.is_moving()
+            && self.done.is_some_and(|done| done > Progress::default());
         self.verify == resync.verify && self.source == resync.source && !fell && !begins
     }
 
@@ -161,9 +164,8 @@ impl ResyncRun {
         }
         // DRBD 8.4 reports the progress a moment later than the start.
         let by_amount = || {
-            let left = resync.left_kib.filter(|_| self.start_observed && resync.state.is_moving())?.min(self.total_kib);
-            let part = left.saturating_mul(10_000).checked_div(self.total_kib)?;
-            u16::try_from(10_000_u64.saturating_sub(part)).ok()
+            let left = resync.left_kib.filter(|_| self.start_observed && resync.state.is_moving())?;
+            Progress::with_left(left, self.total_kib)
         };
         self.done = resync.done.or_else(by_amount).max(self.done);
         let average = self.average_kib_s();

@@ -114,7 +114,7 @@ impl Meters {
     /// The traffic of a volume on a node, oldest first: a point every 2 s for the last 2 minutes.
     pub(in crate::model) fn trail(&self, node: &NodeName, name: &DrbdName, volume: u32) -> &[Traffic] {
         let volumes = self.0.get(node).and_then(|node| node.volumes.get(name));
-        volumes.and_then(|volumes| volumes.get(&volume)).map(|volume| volume.trail.as_slice()).unwrap_or_default()
+        volumes.and_then(|volumes| volumes.get(&volume)).map_or_default(|volume| volume.trail.as_slice())
     }
 }
 
@@ -180,7 +180,7 @@ impl ResyncRates {
     }
 
     pub(in crate::model) fn trail(&self, name: &DrbdName, target: &NodeName) -> &[u64] {
-        self.trails.get(&(name.clone(), target.clone())).map(Vec::as_slice).unwrap_or_default()
+        self.trails.get(&(name.clone(), target.clone())).map_or_default(Vec::as_slice)
     }
 }
 
@@ -214,7 +214,10 @@ mod tests {
                 ..model::DrbdVolume::default()
             };
             let resource = DrbdResource { volumes: BTreeMap::from([(0, volume)]), ..DrbdResource::default() };
-            Observed::Drbd(Arc::new(DrbdStatus { resources: BTreeMap::from([(store.clone(), resource)]) }))
+            Observed::Drbd(Arc::new(DrbdStatus {
+                resources: BTreeMap::from([(store.clone(), resource)]),
+                values: Vec::new(),
+            }))
         };
         // 3000 KiB/s for 10 s, then nothing.
         for second in (100..=110).step_by(2) {

@@ -31,6 +31,8 @@ pub struct QuorumStatus {
     pub members: Vec<Voter>,
     /// The votes of the quorum device; `None`: no quorum device.
     pub qdevice_votes: Option<u32>,
+    /// The members that have registered no quorum device. Only a node that has one reports them.
+    pub without_qdevice: Vec<NodeId>,
 }
 
 impl QuorumStatus {

@@ -13,3 +13,4 @@ pub mod logs;
 pub mod outage;
 pub mod pacemaker;
 pub mod run_mark;
+pub mod tool_value;

@@ -26,6 +26,7 @@ mod tests {
     #[test]
     fn drbd_status_is_limited_in_size() {
         let status_with = |names: core::ops::Range<usize>, resource: &DrbdResource| DrbdStatus {
+            values: Vec::new(),
             resources: names.map(|number| (DrbdName::new(&format!("r{number}")), resource.clone())).collect(),
         };
         let (mut status, empty) = (DrbdStatus::default(), DrbdResource::default());
@@ -50,7 +51,12 @@ mod tests {
     fn failing_tools_above_the_limit_are_reported() {
         let at = Stamp::from_secs(9);
         let mut view = View::new(Contact::Connected, at);
-        let error = ConnectionError { kind: ConnectionErrorKind::Failed, cause: Text::new("x"), hint: Text::new("y") };
+        let error = ConnectionError {
+            kind: ConnectionErrorKind::Failed,
+            cause: Text::new("x"),
+            hint: Text::new("y"),
+            obstacle: None,
+        };
         for number in 0..TOOLS + 5 {
             let observed = Observed::ToolFailed(
                 Feed::Corosync,

@@ -244,7 +244,7 @@ pub fn quoted(argument: &str) -> String {
 }
 
 impl Display for Fix {
-    /// The form for a shell. A screen asks `Cluster::render`.
+    /// The form for a shell.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.render(FixReader::Shell))
     }

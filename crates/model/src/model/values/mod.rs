@@ -5,6 +5,7 @@ pub mod claim;
 pub(crate) mod fixes;
 pub(super) mod ids;
 pub mod phrases;
+pub(super) mod progress;
 pub(super) mod state_macros;
 pub(crate) mod text;
 pub mod units;

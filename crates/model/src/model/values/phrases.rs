@@ -10,11 +10,5 @@ pub const NOT_CHECKED: &str = "failover not checked";
 /// The label of a fix. What follows it is a command, which is not folded for a shell.
 pub const FIX: &str = "fix:";
 
-/// The start of the warning that a provisioning plan shows in place of "interrupts: nothing".
-pub const NOT_FORECAST: &str = "downtime unknown";
-
-/// The end of the error about a denied read of the CIB. A drill leaves it out, because these rules are not enough for it.
-pub const READ_PERMISSION_FIX: &str = "; fix: install the rules of `hatui sudoers --preview` on each node";
-
 /// The mark of lost data. Nothing else looks like it, also without colour and in ASCII.
 pub const DATA_LOSS: &str = "!! DATA LOSS !!";

@@ -28,11 +28,6 @@ pub fn latency(micros: u32) -> String {
     }
 }
 
-/// Progress, from hundredths of a percent: `62.5 %`. Never rounded up: 100 % means complete.
-pub fn percent(hundredths: u16) -> String {
-    format!("{}.{} %", hundredths / 100, hundredths % 100 / 10)
-}
-
 /// A duration in its largest useful unit: `37 s`, `4 min`, `3 h`, `2 d`.
 pub fn format_seconds(seconds: u64) -> String {
     match seconds {
@@ -105,7 +100,6 @@ mod tests {
         let sizes = [12, 3584, 43_008, 1_572_864, 4_194_304, 125_829_120, 5_000_000_000].map(size);
         assert_eq!(sizes, ["12 KiB", "3.5 MiB", "42.0 MiB", "1.5 GiB", "4.0 GiB", "120 GiB", "4.7 TiB"]);
         assert_eq!([latency(214), latency(9_999), latency(14_321)], ["0.21 ms", "9.99 ms", "14 ms"]);
-        assert_eq!([0, 6250, 9999, 10_000].map(percent), ["0.0 %", "62.5 %", "99.9 %", "100.0 %"]);
         assert_eq!([count(1, "node"), count(0, "node")], ["1 node", "0 nodes"]);
     }
 

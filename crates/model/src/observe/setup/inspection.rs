@@ -31,7 +31,7 @@ struct Inspector<'a> {
     unchecked: Vec<(Rule, Text)>,
 }
 
-/// The problems that no rule on the cluster status finds. The comparisons of the standbys are left to the caller.
+/// The problems that no rule on the cluster status finds. The comparisons of the spares are left to the caller.
 pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -> Inspection {
     let cib = cluster.whole_cib().map(|document| document.configuration());
     let mut inspector =
@@ -42,7 +42,7 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
             Err(why) => inspector.skip(Rule::CorosyncConfDiffers, format!("files of {node} not read: {why}")),
         }
     }
-    let fencing = cib.map(fence_setup).unwrap_or_default();
+    let fencing = cib.map_or_default(fence_setup);
     let hosts = reported_facts(cluster, &inspector.reports);
     let mut setup = inspector.setup(&fencing, &hosts);
     let mut identities = cluster.readiness().inspection.identities.clone();
@@ -86,7 +86,7 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
         unusable_agents: inspector.unusable_agents(),
         mount_points: BTreeSet::new(),
         unchecked: inspector.unchecked,
-        standbys: Vec::new(),
+        spares: Vec::new(),
         programs: ProgramCheck::default(),
         troubles: Vec::new(),
         repeated_lines,

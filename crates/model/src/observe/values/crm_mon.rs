@@ -5,9 +5,9 @@
 use hatui_parsers::crm_mon::{PoorConnectivity, Status};
 
 use super::{StateField, ToolTable};
-use crate::model::reports::values::Soundness;
-use crate::model::reports::values::Soundness::{Passing, Ruled, Sound, Trouble};
-use crate::model::reports::values::{CONNECTIVITY, ToolValue, ValueSubject};
+use crate::model::tools::tool_value::Soundness;
+use crate::model::tools::tool_value::Soundness::{Passing, Ruled, Sound, Trouble};
+use crate::model::tools::tool_value::{CONNECTIVITY, ToolValue, ValueSubject};
 use crate::model::{NodeName, ResourceId, Text};
 
 const SOUND_IF_TRUE: &[(Soundness, &str)] = &[(Sound, "true"), (Ruled, "false")];

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use hatui_parsers::events2::{self, Event, Object};
 
 use super::{StateField, ToolTable};
-use crate::model::reports::values::Soundness::{Passing, Ruled, Sound, Trouble};
-use crate::model::reports::values::{ToolValue, ValueSubject};
+use crate::model::tools::tool_value::Soundness::{Passing, Ruled, Sound, Trouble};
+use crate::model::tools::tool_value::{ToolValue, ValueSubject};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdStatus, Peer, Replication, Text};
 
 const BAD_DISKS: &str = "Diskless Attaching Detaching Failed Negotiating Inconsistent Outdated DUnknown Consistent";

@@ -6,7 +6,7 @@ pub mod crm_mon;
 pub mod drbd;
 
 use crate::model::Text;
-use crate::model::reports::values::{Soundness, ToolValue, ValueSubject};
+use crate::model::tools::tool_value::{Soundness, ToolValue, ValueSubject};
 
 /// The fields of one tool.
 #[derive(Debug)]

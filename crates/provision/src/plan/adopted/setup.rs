@@ -35,9 +35,10 @@ pub(in crate::plan) fn cluster<'a>(
         volumes: volumes(planner, cib),
         ..configured
     };
-    let identities = cluster.nodes.iter().zip(planner.machines.iter()).map(|(node, machine)| {
-        (node.name.clone(), MachineIdentity { uuid: machine.details.uuid.clone(), bmc: machine.details.bmc })
-    });
+    let identities =
+        cluster.nodes.iter().zip(planner.machines.iter()).map(|(node, machine)| {
+            (node.name.clone(), MachineIdentity { uuid: machine.uuid.clone(), bmc: machine.bmc })
+        });
     let identities = identities.collect();
     add_identities(&mut cluster, cib, &identities);
     cluster
@@ -51,11 +52,11 @@ fn host_facts(planner: &Planner<'_>, cib: CibElement<'_>) -> HostFacts {
     let mut nodes = Vec::new();
     for (index, (corosync, drbd_files, faults)) in parsed.iter().enumerate() {
         let (machine, mut host) = (&planner.machines[index], HostReport::default());
-        for mount in &machine.details.mounts {
+        for mount in &machine.mounts {
             host.add_mount(&mount.device, &mount.directory, &mount.filesystem);
         }
         for card in &machine.addresses {
-            host.add_address(&card.device, card.net.address);
+            host.add_address(&card.device, card.net.addr());
         }
         let (name, drbd_version) = (NodeName::new(&planner.spec.nodes[index].name), Some(machine.drbd.module.as_str()));
         nodes.push(HostSource { name, host, corosync: corosync.as_ref(), drbd_files, drbd_version, faults });
@@ -65,7 +66,7 @@ fn host_facts(planner: &Planner<'_>, cib: CibElement<'_>) -> HostFacts {
 
 /// The resources whose unit only starts other units.
 pub(in crate::plan) fn umbrellas(planner: &Planner<'_>) -> Vec<Finding> {
-    let units: BTreeMap<_, _> = planner.machines.iter().flat_map(|machine| &machine.details.umbrellas).collect();
+    let units: BTreeMap<_, _> = planner.machines.iter().flat_map(|machine| &machine.umbrellas).collect();
     let problems = units.into_iter().filter_map(|(name, members)| {
         let unit = UmbrellaUnit { name: Text::new(name), members: members.iter().map(|one| Text::new(one)).collect() };
         Some(unit.problem(&planner.cib().resource_of_unit(name)?.id().into()))
@@ -95,9 +96,9 @@ fn node(planner: &Planner<'_>, cib: CibElement<'_>, index: usize, configured: &[
         faults: faults(planner, index),
         differs_from: difference.map(|part| CorosyncDifference { node: NodeName::new(&first.name), part: part.into() }),
         kernel_mismatch: kernel_mismatch(machine),
-        shares_fence_address_with: configured.map(|node| node.shares_fence_address_with.clone()).unwrap_or_default(),
+        shares_fence_address_with: configured.map_or_default(|node| node.shares_fence_address_with.clone()),
         wrong_plug: None,
-        devices: configured.map(|node| node.devices.clone()).unwrap_or_default(),
+        devices: configured.map_or_default(|node| node.devices.clone()),
         missing_fence_agents: missing.map(|agent| Text::new(&agent.name)).collect(),
         service_units: units.filter_map(|unit| Some((Text::new(unit), boot_state(machine, unit)?))).collect(),
     }

@@ -113,7 +113,7 @@ impl Completer<'_, '_> {
     /// The unit keeps running: a stop of drbd.service would take all resources down.
     fn disable(&mut self, unit: &str) {
         let mut nodes = self.nodes_with(unit, true);
-        if nodes.iter().any(|index| self.planner.machines[*index].details.generated_units.contains(unit)) {
+        if nodes.iter().any(|index| self.planner.machines[*index].generated_units.contains(unit)) {
             let fix = "turn that off in the server's own configuration, such as start.conf of PostgreSQL";
             self.leave_out(Part::Boot, &format!("a generator of systemd enables {unit}"), fix);
             nodes.clear();

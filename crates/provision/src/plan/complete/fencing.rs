@@ -103,8 +103,7 @@ impl<'a> Completer<'_, 'a> {
         let machines = &self.planner.machines;
         self.outline.has_fence_key = machines.iter().any(|machine| machine.files.contains_key(fencing::PUBLIC_KEY));
         let Some(host) = self.planner.facts.host(0) else { return };
-        let is_used =
-            machines.iter().flat_map(|machine| &machine.details.uuid).any(|uuid| host.keys.contains_key(uuid));
+        let is_used = machines.iter().flat_map(|machine| &machine.uuid).any(|uuid| host.keys.contains_key(uuid));
         if is_used && !has_current_program(host) && self.offer(Part::Fencing) {
             install(self.planner, 0, host);
             self.record(Part::Fencing, "update the fencing script on the libvirt host", "none is needed");
@@ -169,7 +168,7 @@ impl<'a> Completer<'_, 'a> {
         let cib = planned.as_ref().map_or(self.cib, |document| document.configuration());
         let mut identities = Identities::new();
         for (node, machine) in self.setup.nodes.iter().zip(self.planner.machines.iter()) {
-            let identity = MachineIdentity { uuid: machine.details.uuid.clone(), bmc: machine.details.bmc };
+            let identity = MachineIdentity { uuid: machine.uuid.clone(), bmc: machine.bmc };
             identities.insert(node.name.clone(), identity);
         }
         let setup = fence_setup(cib);
@@ -258,11 +257,11 @@ impl<'a> Completer<'_, 'a> {
         let mut uuids: Vec<&String> = Vec::new();
         let mut machines: Vec<String> = Vec::new();
         for (index, node) in self.planner.spec.nodes.iter().enumerate() {
-            let uuid = self.planner.machines[index].details.uuid.clone().unwrap_or_else(|| "unknown".to_owned());
-            let objection = match host.details.guests.get_key_value(&uuid) {
+            let uuid = self.planner.machines[index].uuid.clone().unwrap_or_else(|| "unknown".to_owned());
+            let objection = match host.guests.get_key_value(&uuid) {
                 None => format!("no machine that runs on the libvirt host has its SMBIOS UUID ({uuid})"),
                 Some((uuid, _)) if uuids.contains(&uuid) => format!("another node has the same SMBIOS UUID ({uuid})"),
-                Some(_) if !host.network.iter().any(|net| net.contains(node.address)) => {
+                Some(_) if !host.network.iter().any(|net| net.contains(&node.address)) => {
                     format!("the libvirt host has no address in the network of {}", node.address)
                 }
                 Some((uuid, name)) => {

@@ -4,6 +4,8 @@
 
 mod steps;
 
+use ipnet::IpNet;
+
 use super::Completer;
 use crate::completion::Part;
 use crate::facts::{Mount, PathContent};
@@ -14,7 +16,7 @@ use crate::model::tools::known_agents::KnownAgent;
 use crate::observe::setup::{constraints_between, is_pending, mount_of, with_agent};
 use crate::os::Need;
 use crate::plan::Level;
-use crate::spec::{Net, Volume, is_system_unit, network_flaw};
+use crate::spec::{Volume, is_system_unit, network_flaw};
 use crate::{Job, MachineId};
 
 /// The users of a mount that its agent cannot kill: the name in the report, what it is, and the fix.
@@ -30,7 +32,7 @@ pub(super) struct Handover<'a> {
     /// The owner's clone; `None`: it is new.
     clone: Option<CibElement<'a>>,
     mount: MountResource<'a>,
-    address: Option<Net>,
+    address: Option<IpNet>,
     pub(super) units: Vec<&'a String>,
     /// The owner's resources for the answered address and units, as far as they do not follow the mount yet.
     followers: Vec<CibElement<'a>>,
@@ -133,7 +135,7 @@ impl<'a> Completer<'_, 'a> {
         let volume = volume?;
         let mut handover = Handover { volume, clone, mount, address: None, units: Vec::new(), followers: Vec::new() };
         if let Some(net) = volume.service.address {
-            match self.planner.cib().resource_of_address(net.address) {
+            match self.planner.cib().resource_of_address(net.addr()) {
                 Some(resource) => self.add_follower(&mut handover, resource),
                 None => handover.address = Some(net),
             }
@@ -207,10 +209,10 @@ impl<'a> Completer<'_, 'a> {
         let directory = &mount.directory;
         for &index in &handover.volume.nodes {
             let node = Some(self.planner.spec.nodes[index].name.as_str());
-            let details = self.planner.machines[index].details.clone();
-            match details.paths.get(directory) {
-                _ if details.mounts.contains(mount) => {
-                    let mut holders = details.holders.get(directory).cloned().unwrap_or_default();
+            let machine = self.planner.machines[index].clone();
+            match machine.paths.get(directory) {
+                _ if machine.mounts.contains(mount) => {
+                    let mut holders = machine.holders.get(directory).cloned().unwrap_or_default();
                     holders.retain(|name| !handover.volume.service.units.contains(name));
                     if let Some([_, kind, fix]) =
                         KERNEL_HOLDERS.iter().find(|[name, ..]| holders.iter().any(|holder| holder == name))
@@ -262,7 +264,7 @@ impl<'a> Completer<'_, 'a> {
             }
             for &index in &handover.volume.nodes {
                 let machine = &self.planner.machines[index];
-                if let Some(parts) = machine.details.umbrellas.get(*unit) {
+                if let Some(parts) = machine.umbrellas.get(*unit) {
                     let fix = format!("name the unit that runs the server: {}", parts.join(", "));
                     self.planner.refuse(index, format!("{unit} only starts other units"), fix);
                 } else if !machine.units.contains_key(*unit) {
@@ -282,27 +284,28 @@ impl<'a> Completer<'_, 'a> {
     }
 
     fn check_address(&mut self, handover: &Handover<'_>) {
-        let Some(net @ Net { address, .. }) = handover.address else { return };
+        let Some(net) = handover.address else { return };
+        let address = net.addr();
         if let Some(flaw) = network_flaw(net) {
             return self.planner.check(Level::Refused, None, format!("{net}: {flaw}"), "name a free address");
         }
         let is_in_cluster = self.planner.machines.iter().any(|machine| machine.has(address));
         for index in self.planner.spec.node_indexes() {
             let machine = &self.planner.machines[index];
-            let first = machine.addresses.iter().map(|card| card.net).find(|own| own.contains(address));
+            let first = machine.addresses.iter().map(|card| card.net).find(|own| own.contains(&address));
             let has_copy = handover.volume.nodes.contains(&index);
             let mut files = self.planner.inventory.distinct_resources().into_iter();
             let objection = match first {
                 _ if files.any(|file| file.address(&machine.name) == Some(address)) => "is its address for DRBD",
-                Some(own) if own.address == address => "is its own address",
+                Some(own) if own.addr() == address => "is its own address",
                 _ if machine.has(address) && !self.is_primary(index, handover.volume) => {
                     "is here, but the volume is not"
                 }
                 _ if machine.taken.contains(&address) && !is_in_cluster => "belongs to another machine",
-                _ if has_copy && first.is_none_or(|own| ![own.prefix, 32].contains(&net.prefix)) => {
+                _ if has_copy && first.is_none_or(|own| ![own.prefix_len(), 32].contains(&net.prefix_len())) => {
                     "is in none of its networks"
                 }
-                _ if machine.addresses.iter().any(|card| card.net.address == address && card.net != net) => {
+                _ if machine.addresses.iter().any(|card| card.net.addr() == address && card.net != net) => {
                     "is here with another prefix length"
                 }
                 _ => continue,

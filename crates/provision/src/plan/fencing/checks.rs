@@ -137,8 +137,8 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
     for name in ["plug", "port", "ip", "ipaddr"] {
         let Some(value) = device.parameters.get(name) else { continue };
         let names_node = |index: usize| {
-            let details = &planner.machines[index].details;
-            let identity = MachineIdentity { uuid: details.uuid.clone(), bmc: details.bmc };
+            let machine = &planner.machines[index];
+            let identity = MachineIdentity { uuid: machine.uuid.clone(), bmc: machine.bmc };
             identity.has(value) || (!name.starts_with("ip") && spec.nodes[index].name == *value)
         };
         if let Some(other) =

@@ -2,11 +2,14 @@
 
 use core::net::IpAddr;
 
+use ipnet::IpNet;
+
 use super::{Guest, first_new, host, installer, login, storage, unfinished};
 use crate::facts::PathContent;
 use crate::medium::other_architecture;
 use crate::plan::{Level, Planner, Section};
-use crate::spec::{Net, Spec, network_flaw};
+use crate::spec::with_prefix;
+use crate::spec::{Spec, network_flaw};
 use crate::{MachineId, Machines, Medium, Probe, pool};
 
 /// The fix if a libvirt host cannot be read.
@@ -35,8 +38,8 @@ pub(in crate::plan) fn check_hosts_readable(planner: &mut Planner<'_>) -> bool {
 }
 
 /// The host's address in the libvirt network that the address of a node belongs to.
-pub(super) fn network_of(guest: &Guest<'_>) -> Option<Net> {
-    guest.host.network.iter().find(|net| net.contains(guest.node.address)).copied()
+pub(super) fn network_of(guest: &Guest<'_>) -> Option<IpNet> {
+    guest.host.network.iter().find(|net| net.contains(&guest.node.address)).copied()
 }
 
 /// Adds all checks. Returns whether the machines may be made.
@@ -73,12 +76,11 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { spec, machines, host, node, .. } = *guest;
     let label = label(spec, node.host);
     let Machines { image, pool, network, disk, .. } = machines;
-    let image_size =
-        if image.starts_with('/') { host.details.source_capacity.as_ref() } else { host.volumes.get(image) };
+    let image_size = if image.starts_with('/') { host.source_capacity.as_ref() } else { host.volumes.get(image) };
     match image_size {
         _ if host.pool.is_empty() => {
             let make = format!("virsh pool-define-as {pool} dir --target /var/lib/libvirt/images");
-            let fix = match &host.details.usual_pool {
+            let fix = match &host.usual_pool {
                 Some(usual) if usual != pool => {
                     format!(
                         "use the pool {usual}, which has /var/lib/libvirt/images: `pool = \"{usual}\"` under [machines]"
@@ -88,7 +90,7 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             };
             planner.check(Level::Refused, label, format!("the libvirt pool {pool} is missing or off"), fix);
         }
-        _ if host.machine.details.paths.get(image) == Some(&PathContent::Missing) => {
+        _ if host.machine.paths.get(image) == Some(&PathContent::Missing) => {
             planner.check(
                 Level::Refused,
                 label,
@@ -113,11 +115,11 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         let what = format!("the host has no address in the libvirt network {network}: it is missing or off");
         planner.check(Level::Refused, label, what, format!("`virsh net-start {network}`"));
     }
-    if host.details.has_manual_network {
+    if host.has_manual_network {
         let what = format!("the libvirt network {network} stays off after a boot of the host, and so do the machines");
         planner.check(Level::Warning, label, what, format!("`virsh net-autostart {network}`"));
     }
-    if let Some(architecture) = other_architecture(machines.medium(), host.details.iso_label.as_deref()) {
+    if let Some(architecture) = other_architecture(machines.medium(), host.iso_label.as_deref()) {
         let what = format!("{} is for {architecture}: hatui makes only x86-64 machines", machines.medium());
         planner.check(Level::Refused, label, what, "use the one for amd64");
     }
@@ -177,15 +179,16 @@ fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         refuse("machines that hatui makes have no user but root".to_owned(), "remove `user`".to_owned());
     }
     let free = || {
-        let networks: Vec<_> = host.network.iter().map(|net| net.network().to_string()).collect();
+        let networks: Vec<_> = host.network.iter().map(|net| net.trunc().to_string()).collect();
         format!("use a free address in {}", networks.join(" or "))
     };
-    if host.network.iter().any(|net| net.address == address) {
+    if host.network.iter().any(|net| net.addr() == address) {
         refuse(format!("{address} is the address of the libvirt host"), free());
     } else if !host.network.is_empty() && network_of(guest).is_none() {
         refuse(format!("{address} is not in the libvirt network {}", machines.network), free());
-    } else if let Some(flaw) =
-        network_of(guest).and_then(|net| network_flaw(Net { address, ..net })).filter(|_| !guest.is_made)
+    } else if let Some(flaw) = network_of(guest)
+        .and_then(|net| network_flaw(with_prefix(address, net.prefix_len())))
+        .filter(|_| !guest.is_made)
     {
         refuse(format!("{address} is {flaw}"), free());
     } else if !guest.is_running() && host.machine.taken.contains(&address) {
@@ -193,7 +196,7 @@ fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         let renamed = "if an earlier run made it: write its name into the file, then plan again";
         refuse(format!("{address} is in use by another machine"), format!("{}; {renamed}", free()));
     }
-    let is_outside = |gateway: &IpAddr| !guest.is_made && network_of(guest).is_some_and(|net| !net.contains(*gateway));
+    let is_outside = |gateway: &IpAddr| !guest.is_made && network_of(guest).is_some_and(|net| !net.contains(gateway));
     if let Some(gateway) = machines.gateway.filter(is_outside) {
         refuse(format!("the gateway {gateway} is not in the network of {address}"), "correct `gateway`".to_owned());
     }

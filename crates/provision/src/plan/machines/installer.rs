@@ -1,13 +1,15 @@
 //! An image from an installer. It runs once on each host; the machines are copies, each with an identity of its own.
 
-use core::net::{IpAddr, Ipv4Addr};
+use core::net::IpAddr;
 
+use ipnet::IpNet;
 use serde_json::{Map, Value, json};
 
 use super::{Guest, Planner, checks, host, iso, layers, seed, unfinished, virsh};
 use crate::facts::{Installer, PathContent};
 use crate::plan::{Level, mirror};
-use crate::spec::{Net, PackageAccess};
+use crate::spec::PackageAccess;
+use crate::spec::with_prefix;
 use crate::wire::Argv;
 use crate::{Host, Input, Job, MachineId, Machines, Medium};
 
@@ -18,20 +20,19 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { spec, machines, host, node, .. } = *guest;
     let (label, Some(iso)) = (checks::label(spec, node.host), &machines.installer) else { return };
     let mut refuse = |what: String, fix: &str| planner.check(Level::Refused, label, what, fix);
-    if host.machine.details.paths.get(iso) == Some(&PathContent::Missing) {
+    if host.machine.paths.get(iso) == Some(&PathContent::Missing) {
         refuse(format!("no installer {iso} on the libvirt host"), "correct `installer` under [machines]");
-    } else if host.details.installer == Some(Installer::Other) {
+    } else if host.installer == Some(Installer::Other) {
         let fix = "use the netinst ISO of Debian or the live-server ISO of Ubuntu, for amd64; or a cloud image";
         refuse(format!("{iso} is not an installer of Debian or Ubuntu"), fix);
-    } else if host.details.iso_label.as_ref().is_some_and(|label| label.contains("buntu") && !label.contains("Server"))
-    {
+    } else if host.iso_label.as_ref().is_some_and(|label| label.contains("buntu") && !label.contains("Server")) {
         refuse(format!("{iso} installs a desktop"), "use the live-server ISO of Ubuntu");
     }
     if node.address.is_ipv6() {
         refuse("`installer` works only with IPv4".to_owned(), "use a cloud image");
     }
     // The kernel of Ubuntu is taken out of its ISO; the answers for Debian go into its initrd.
-    let tool = if host.details.installer == Some(Installer::Ubuntu) { "xorriso" } else { "cpio" };
+    let tool = if host.installer == Some(Installer::Ubuntu) { "xorriso" } else { "cpio" };
     host::check_programs(planner, guest, &["virt-install", tool]);
 }
 
@@ -42,7 +43,7 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let (place, program) = (MachineId::Host(node.host), host.own_file(PATH));
     let is_missing = !host.volumes.contains_key(&machines.image);
     if is_missing {
-        let (gateway, address) = (machines.gateway.unwrap_or(net.address), Net { address: node.address, ..net });
+        let (gateway, address) = (machines.gateway.unwrap_or(net.addr()), with_prefix(node.address, net.prefix_len()));
         planner.step(place, "write the program for the installer", Job::text(&program, include_str!("install.sh")), 1);
         let (kind, seconds) = if host.kvm { ("kvm", 600) } else { ("qemu", 1500) };
         let argv = Argv::new("bash").args([
@@ -58,7 +59,7 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             mirror: mirror::replacement(guest.spec, &host.machine).map(str::to_owned),
             proxy: guest.spec.packages.proxy.clone(),
         };
-        let (system, job) = if host.details.installer == Some(Installer::Ubuntu) {
+        let (system, job) = if host.installer == Some(Installer::Ubuntu) {
             ("Ubuntu", Job::Run(argv.arg("ubuntu"), autoinstall(address, gateway, &access)))
         } else {
             ("Debian", Job::Run(argv, preseed(address, gateway, &access)))
@@ -72,8 +73,8 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 }
 
 /// The answers for the installer of Debian.
-fn preseed(Net { address, prefix }: Net, gateway: IpAddr, access: &PackageAccess) -> Input {
-    let mask = Ipv4Addr::from_bits(!u32::MAX.checked_shr(u32::from(prefix)).unwrap_or(0));
+fn preseed(net: IpNet, gateway: IpAddr, access: &PackageAccess) -> Input {
+    let (address, mask) = (net.addr(), net.netmask());
     let mirror = access.mirror.as_deref().and_then(|url| url.split_once("://"));
     let (scheme, location) = mirror.unwrap_or(("http", "deb.debian.org/debian"));
     let (server, folder) = location.split_once('/').unwrap_or((location, ""));
@@ -88,7 +89,7 @@ fn preseed(Net { address, prefix }: Net, gateway: IpAddr, access: &PackageAccess
 }
 
 /// The answers for the installer of Ubuntu, on a disk for cloud-init.
-fn autoinstall(address: Net, gateway: IpAddr, access: &PackageAccess) -> Input {
+fn autoinstall(address: IpNet, gateway: IpAddr, access: &PackageAccess) -> Input {
     let mut answers: Map<String, Value> = serde_json::from_str(include_str!("autoinstall.json")).unwrap_or_default();
     let card = json!({
         "match": { "name": "e*" },

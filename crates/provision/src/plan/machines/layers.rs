@@ -25,8 +25,8 @@ impl DependentMachine<'_> {
 /// The machines that need a volume of the pool, as a disk or as a backing file.
 pub(super) fn users<'h>(host: &'h Host, volume: &str) -> impl Iterator<Item = DependentMachine<'h>> {
     let path = format!("{}/{volume}", host.pool);
-    let known = host.details.layers.iter().filter(move |layer| layer.path == path);
-    let possible = host.details.unreadable_layers.iter();
+    let known = host.layers.iter().filter(move |layer| layer.path == path);
+    let possible = host.unreadable_layers.iter();
     known
         .map(|layer| DependentMachine { name: &layer.domain, unreadable: None })
         .chain(possible.map(|layer| DependentMachine { name: &layer.domain, unreadable: Some(&layer.path) }))
@@ -44,7 +44,7 @@ impl<'a> Guest<'a> {
 
     fn layers(&self) -> impl Iterator<Item = &'a DiskLayer> {
         let (name, is_own) = (self.name, self.domain.is_some());
-        self.host.details.layers.iter().filter(move |layer| is_own && layer.domain == name)
+        self.host.layers.iter().filter(move |layer| is_own && layer.domain == name)
     }
 
     /// The files of one disk, from the top.
@@ -106,7 +106,7 @@ impl<'a> Guest<'a> {
             );
         }
         let only_name = if fixes.is_empty() { "" } else { " --metadata" };
-        let snapshots = self.details().into_iter().flat_map(|details| &details.snapshots);
+        let snapshots = self.domain.into_iter().flat_map(|domain| &domain.snapshots);
         fixes.extend(snapshots.map(|snapshot| format!("virsh snapshot-delete {} {snapshot}{only_name}", self.name)));
         if !fixes.is_empty() {
             let what = format!("it has snapshots, so hatui does not {change}");

@@ -11,12 +11,12 @@ use crate::{Host, Input, Job};
 impl Host {
     /// The user as whom hatui works, and as whom the nodes log in for fencing.
     pub(in crate::plan) fn user(&self) -> &str {
-        self.details.user.as_ref().map_or("root", |user| &user.name)
+        self.user.as_ref().map_or("root", |user| &user.name)
     }
 
     /// The path of a file that root would have in `/etc`.
     pub(super) fn own_file(&self, path: &str) -> String {
-        match &self.details.user {
+        match &self.user {
             Some(user) => path.replacen("/etc", &format!("{}/.config", user.home), 1),
             None => path.to_owned(),
         }
@@ -29,7 +29,7 @@ impl Host {
 
     /// The program that answers `fence_virsh`.
     pub(super) fn fence_program(&self) -> String {
-        match &self.details.user {
+        match &self.user {
             Some(user) => format!("{}/.local/bin/hatui-fence", user.home),
             None => "/usr/local/sbin/hatui-fence".to_owned(),
         }
@@ -53,7 +53,7 @@ pub(super) fn through_libvirt(arguments: &[&str]) -> Job {
 
 /// Refuses any other user. polkit may let one use libvirt at the desk, but not when a node logs in to fence.
 pub(super) fn check(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
-    let user = host.details.user.as_ref();
+    let user = host.user.as_ref();
     if host.machine.is_root || user.is_some_and(|user| user.is_in_group) {
         return;
     }

@@ -9,21 +9,20 @@ use crate::{Facts, Input, MachineId, Probe};
 
 /// The id of the cluster in the metadata of the machine of a node.
 pub(in crate::plan) fn cluster_id<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<&'a str> {
-    Guest::of(spec, facts, node)?.details()?.id.as_deref()
+    Guest::of(spec, facts, node)?.domain?.id.as_deref()
 }
 
 impl Guest<'_> {
     /// The address of this machine, as far as it is known without an answer from it.
     fn known_address(&self, planner: &Planner<'_>) -> Option<IpAddr> {
-        let details = self.details();
         let in_cluster =
             || planner.inventory.corosync_files().find_map(|file| file.of_node(self.name, "ring0_addr")?.parse().ok());
-        details.and_then(|own| own.address).or_else(in_cluster).or(details?.known_address)
+        self.domain.and_then(|domain| domain.address).or_else(in_cluster).or(self.domain?.known_address)
     }
 
     /// Whether it is of another cluster with the same name.
     pub(super) fn has_other_id(&self, planner: &Planner<'_>) -> bool {
-        self.details()
+        self.domain
             .and_then(|own| own.id.as_deref())
             .zip(identity::recorded_id(planner))
             .is_some_and(|(own, id)| own != id)
@@ -33,7 +32,7 @@ impl Guest<'_> {
     pub(super) fn record_identity(&self, planner: &mut Planner<'_>) {
         let id = identity::id(planner);
         let is_recorded =
-            self.details().is_none_or(|own| own.id.as_ref() == Some(&id) && own.address == Some(self.node.address));
+            self.domain.is_none_or(|own| own.id.as_ref() == Some(&id) && own.address == Some(self.node.address));
         if is_recorded || !planner.upgrades() {
             return;
         }

@@ -25,7 +25,7 @@ pub(in crate::plan) fn facts_without(spec: &Spec, facts: &Facts, node: &Node) ->
     let mut after = facts.clone();
     if let (Some(guest), Some(Probe::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
         host.domains.remove(guest.name);
-        host.details.layers.retain(|layer| layer.domain != guest.name);
+        host.layers.retain(|layer| layer.domain != guest.name);
         let is_deleted = |file: &String| {
             guest.owns(file) || [pool::system, pool::seed].map(|file_name| file_name(guest.name)).contains(file)
         };

@@ -2,10 +2,11 @@
 
 use std::borrow::Cow;
 
+use ipnet::IpNet;
 use serde_json::json;
 
 use super::{Guest, domain, iso};
-use crate::spec::Net;
+use crate::spec::with_prefix;
 use crate::{Input, NewKeys};
 
 /// The size of a seed in bytes. It is constant, so that an unfinished one can be written again.
@@ -15,10 +16,10 @@ pub(super) const SIZE: usize = 256 << 10;
 pub(super) const DONE: &str = "/etc/cloud/cloud-init.disabled";
 
 /// The seed of a node. It contains the private host key.
-pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u8> {
+pub(super) fn seed(guest: &Guest<'_>, network: IpNet, new_keys: &NewKeys) -> Vec<u8> {
     let Guest { spec, node, name, machines, .. } = *guest;
     let host_key = new_keys.host_keys.get(name).cloned().unwrap_or_default();
-    let gateway = machines.gateway.unwrap_or(network.address).to_string();
+    let gateway = machines.gateway.unwrap_or(network.addr()).to_string();
     let private: Cow<'_, str> = match &host_key.private {
         Input::Text(text) => text.into(),
         Input::Hidden(bytes) => String::from_utf8_lossy(bytes),
@@ -44,8 +45,8 @@ pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u
         "runcmd": [["sync"], ["touch", DONE], ["sync"]],
     });
     let metadata = json!({ "instance-id": format!("hatui-{}-{name}", spec.name), "local-hostname": name });
-    let address = Net { address: node.address, prefix: network.prefix };
-    let everywhere = if address.address.is_ipv4() { "0.0.0.0/0" } else { "::/0" };
+    let address = with_prefix(node.address, network.prefix_len());
+    let everywhere = if address.addr().is_ipv4() { "0.0.0.0/0" } else { "::/0" };
     // The card keeps its name: cloud-init cannot rename a card that the initrd has brought up, as that of Ubuntu 26.04 does.
     let network = json!({
         "version": 2,

@@ -105,7 +105,7 @@ pub(super) fn system_disk(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 pub(super) fn check_space(planner: &mut Planner<'_>, guests: &[Guest<'_>]) {
     for (index, host) in planner.facts.hosts.iter().enumerate().filter_map(|(index, host)| Some((index, host.read()?)))
     {
-        let source = host.details.source_size.unwrap_or(0);
+        let source = host.source_size.unwrap_or(0);
         let growth = |guest: &Guest<'_>| {
             let present = |disk: &DataDisk<'_>| {
                 host.volumes.get(&pool::data(guest.name, &disk.volume.name)).copied().unwrap_or(0)
@@ -117,9 +117,9 @@ pub(super) fn check_space(planner: &mut Planner<'_>, guests: &[Guest<'_>]) {
                 .fold(if guest.is_made { 0 } else { source }, u64::saturating_add)
         };
         let own = || guests.iter().filter(|guest| guest.node.host == index);
-        let installs = host.details.installer.is_some() && own().any(|guest| !guest.is_made);
+        let installs = host.installer.is_some() && own().any(|guest| !guest.is_made);
         let needed = own().map(growth).fold(if installs { source } else { 0 }, u64::saturating_add);
-        if let Some(free) = host.details.free.filter(|free| *free < needed) {
+        if let Some(free) = host.free.filter(|free| *free < needed) {
             let what = format!("the disks need {} more, but the libvirt pool has {} free", gib(needed), gib(free));
             planner.check(
                 Level::Refused,

@@ -11,7 +11,7 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         return;
     }
     for (volume, suffix) in [(&machines.image, "new"), (&pool::system(name), "hatui-new")] {
-        if host.volumes.contains_key(volume) && host.details.unfinished.contains(&format!("{volume}.{suffix}")) {
+        if host.volumes.contains_key(volume) && host.unfinished.contains(&format!("{volume}.{suffix}")) {
             let what = format!("volume {volume} is incomplete: its copy was interrupted");
             let fix = virsh(&["vol-delete", "--pool", &machines.pool, volume]).to_string();
             planner.check(Level::Refused, Some(name), what, fix);
@@ -23,7 +23,7 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 pub(super) fn remove(planner: &mut Planner<'_>, host_index: usize, host: &Host, volume: &str) {
     let Some(machines) = &planner.spec.machines else { return };
     let belongs = |name: &&String| name.rsplit_once('.').is_some_and(|(stem, _)| stem == volume);
-    for name in host.details.unfinished.iter().filter(belongs) {
+    for name in host.unfinished.iter().filter(belongs) {
         let job = Job::Run(virsh(&["vol-delete", "--pool", &machines.pool, name]), Input::Empty);
         planner.step(MachineId::Host(host_index), format!("delete the temporary volume {name}"), job, 1);
     }

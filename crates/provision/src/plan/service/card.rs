@@ -16,13 +16,13 @@ pub(crate) fn id(volume: &str) -> String {
 
 /// The card of a machine in the network of an address.
 pub(crate) fn card_for(machine: &Machine, address: IpAddr) -> Option<&str> {
-    machine.addresses.iter().find(|own| own.net.contains(address)).map(|own| own.device.as_str())
+    machine.addresses.iter().find(|own| own.net.contains(&address)).map(|own| own.device.as_str())
 }
 
 /// The names of the nodes with a copy, each with its card for the service address; `None`: no monitor is needed, because a node
 /// without that card would be fenced.
 pub(in crate::plan) fn monitored<'p>(planner: &'p Planner<'_>, volume: &Volume) -> Option<Vec<(&'p str, &'p str)>> {
-    let address = volume.service.address.filter(|_| planner.upgrades())?.address;
+    let address = volume.service.address.filter(|_| planner.upgrades())?.addr();
     let card = |index: &usize| {
         let (node, machine) = (&planner.spec.nodes[*index], &planner.machines[*index]);
         let has_two = card_for(machine, node.address)? != card_for(machine, node.link?)?;

@@ -40,18 +40,18 @@ pub(super) fn is_in_use(planner: &Planner<'_>, volume: &Volume) -> bool {
 /// The node on which a volume is mounted.
 pub(super) fn mounted_on(planner: &Planner<'_>, volume: &Volume) -> Option<usize> {
     planner.active_node(&volume.name).filter(|index| {
-        let content = planner.machines[*index].details.paths.get(&volume.mount);
+        let content = planner.machines[*index].paths.get(&volume.mount);
         matches!(content, Some(PathContent::Mounted | PathContent::Unwritable))
     })
 }
 
 pub(super) fn local<'p>(planner: &'p Planner<'_>, node_index: usize, data: &DataDirectory) -> Option<&'p Directory> {
-    planner.machines[node_index].details.directories.get(data.local.as_ref()?)
+    planner.machines[node_index].directories.get(data.local.as_ref()?)
 }
 
 /// `None`: the volume is not mounted yet.
 pub(super) fn on_volume<'p>(planner: &'p Planner<'_>, volume: &Volume, data: &DataDirectory) -> Option<&'p Directory> {
-    planner.machines[mounted_on(planner, volume)?].details.directories.get(&data.on_volume)
+    planner.machines[mounted_on(planner, volume)?].directories.get(&data.on_volume)
 }
 
 fn has_local_data(planner: &Planner<'_>, node_index: usize, data: &DataDirectory) -> bool {
@@ -219,7 +219,7 @@ fn check_on_volume(planner: &mut Planner<'_>, volume: &Volume, pending: &[DataDi
             continue;
         };
         // The mount point itself can be behind a link.
-        let mount = planner.machines[node_index].details.directories.get(&volume.mount);
+        let mount = planner.machines[node_index].directories.get(&volume.mount);
         if !Path::new(&found.real_path).starts_with(mount.map_or(&volume.mount, |mount| &mount.real_path)) {
             let what = format!("{path} is a link to {}: that data is not on the volume", found.real_path);
             let level = if is_pending { Level::Refused } else { Level::Critical };

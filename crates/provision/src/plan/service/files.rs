@@ -4,6 +4,7 @@
 use crate::kinds::{self, Kind, PASSWORD_FILE, ServiceFile, assertion};
 use crate::plan::{Level, Planner};
 use crate::spec::Volume;
+use crate::spec::is_private;
 use crate::{Input, Job, MachineId};
 
 /// The first line of each file. By it, a file is recognised when the service no longer needs it.
@@ -35,7 +36,7 @@ pub(super) fn has_guard(planner: &Planner<'_>, volume: &Volume, node_index: usiz
 /// All files but the password. A service of plain units has none.
 fn wanted(planner: &Planner<'_>, volume: &Volume) -> Vec<ServiceFile> {
     let service = &volume.service;
-    let mut files = service.ready().map(Kind::installation_files).unwrap_or_default();
+    let mut files = service.ready().map_or_default(Kind::installation_files);
     if let Some((kind, site)) = service.ready().zip(volume.site(planner.cluster_os())) {
         files.extend(kind.files(&site));
     }
@@ -106,7 +107,7 @@ fn differs(planner: &Planner<'_>, volume: &Volume, node_index: usize, file: &Ser
 
 fn displaced_links<'p>(planner: &'p Planner<'_>, volume: &Volume, node_index: usize) -> &'p [String] {
     let kind = volume.service.ready().filter(|_| volume.nodes.contains(&node_index));
-    kind.map(|kind| kind.displaced_links(&planner.machines[node_index])).unwrap_or_default()
+    kind.map_or_default(|kind| kind.displaced_links(&planner.machines[node_index]))
 }
 
 /// Marks and names the restart of a running server that a reload would leave as it is.
@@ -145,7 +146,7 @@ pub(in crate::plan) fn remove_others(
 pub(super) fn check_clients(planner: &mut Planner<'_>, volume: &Volume) {
     let service = &volume.service;
     let Some(kind) = service.ready().filter(|kind| !kind.has_password() && !service.has_named_clients) else { return };
-    if service.clients.iter().all(|network| network.is_private()) {
+    if service.clients.iter().all(|network| is_private(*network)) {
         return;
     }
     let level = super::units::level_of_flaw(planner, kind.unit());
@@ -156,7 +157,7 @@ pub(super) fn check_clients(planner: &mut Planner<'_>, volume: &Volume) {
 fn announce_clients(planner: &mut Planner<'_>, volume: &Volume) {
     let service = &volume.service;
     let Some(kind) = service.ready().filter(|kind| kind.restricts_clients()) else { return };
-    let is_open = service.clients.iter().any(|network| network.prefix == 0);
+    let is_open = service.clients.iter().any(|network| network.prefix_len() == 0);
     let what = format!("{} on {} admits the clients in {}", kind.title(), volume.name, service.client_list());
     let level = if is_open { Level::Warning } else { Level::Note };
     planner.check(level, None, what, "for other networks, set `clients` under [[service]]");

@@ -10,7 +10,7 @@ fn marker(volume: &Volume) -> String {
 }
 
 fn content(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> Option<PathContent> {
-    planner.machines[node_index].details.paths.get(&volume.mount).copied()
+    planner.machines[node_index].paths.get(&volume.mount).copied()
 }
 
 /// Whether Pacemaker can mount a volume on a node already.
@@ -80,7 +80,7 @@ pub(super) fn would_fail_write_check(planner: &Planner<'_>, volume: &Volume) -> 
 
 /// The agent `Filesystem` writes with `dd oflag=direct`.
 fn lacks_direct_dd(planner: &Planner<'_>, volume: &Volume) -> bool {
-    volume.nodes.iter().any(|index| planner.machines[*index].details.missing.contains("direct-dd"))
+    volume.nodes.iter().any(|index| planner.machines[*index].missing.contains("direct-dd"))
 }
 
 /// A monitor that exists has found that, and stays.

@@ -58,7 +58,7 @@ pub(super) fn check(planner: &mut Planner<'_>, volume: &Volume, change: &cib::Ci
     check_dropped(planner, volume, change);
     let Some((kind, site)) = volume.service.ready().zip(volume.site(planner.cluster_os())) else { return };
     let mounted = data::mounted_on(planner, volume);
-    let stored = mounted.and_then(|index| planner.machines[index].details.directories.get(&site.directory)).cloned();
+    let stored = mounted.and_then(|index| planner.machines[index].directories.get(&site.directory)).cloned();
     let filled = stored.as_ref().filter(|found| found.has_data());
     if let Some(Obstacle { what, fix }) = filled.and_then(|found| kind.obstacle_in_data(&site, found)) {
         planner.check(Level::Refused, None, what, fix);

@@ -1,5 +1,7 @@
 //! The XML of a service: the replicated volume, and a group with its file system, address and units.
 
+use ipnet::IpNet;
+
 use super::{card, mount_point};
 use crate::kinds::{DataDirectory, Kind, Timeouts};
 use crate::model::Version;
@@ -7,7 +9,7 @@ use crate::model::tools::cib::{CibXml, SetKind};
 use crate::model::tools::known_agents::KnownAgent;
 use crate::plan::Task;
 use crate::plan::{Planner, cib, module, resource_file, storage};
-use crate::spec::{Net, Volume};
+use crate::spec::Volume;
 
 /// The timeout of a unit with data, in seconds. It may have to recover from a crash; MariaDB's own unit allows as much.
 pub(in crate::plan) const RECOVERY_TIMEOUT: u32 = 900;
@@ -65,7 +67,7 @@ pub(super) fn mount_configuration(planner: &Planner<'_>, volume: &Volume) -> Str
 pub(in crate::plan) fn role_names(planner: &Planner<'_>) -> [&'static str; 2] {
     let pacemaker = planner.machines[0].packages.get("pacemaker");
     // Pacemaker 2.1 renamed the roles. A CIB keeps its schema in an upgrade.
-    let has_old_schema = planner.machines[0].details.schema.is_some_and(|schema| schema < Version(3, 7, 0));
+    let has_old_schema = planner.machines[0].schema.is_some_and(|schema| schema < Version(3, 7, 0));
     let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
     if is_old || (has_old_schema && planner.spec.completion().is_some()) {
         ["Master", "Slave"]
@@ -145,10 +147,10 @@ pub(in crate::plan) fn further_seconds(volume: &Volume) -> u64 {
     }
 }
 
-pub(in crate::plan) fn address(volume: &Volume, net: Net) -> CibXml {
+pub(in crate::plan) fn address(volume: &Volume, net: IpNet) -> CibXml {
     let id = format!("{}-ip", volume.name);
-    let ip = net.address.to_string();
-    let prefix = net.prefix.to_string();
+    let ip = net.addr().to_string();
+    let prefix = net.prefix_len().to_string();
     let parameters = cib::parameters(&id, [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())]);
     let timeout = volume.service.timeout.unwrap_or(60);
     let operations = start_and_stop(&id, timeout, timeout).child(cib::operation(&id, "monitor", "10s", 60));

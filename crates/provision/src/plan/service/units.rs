@@ -29,7 +29,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: us
 
 /// Stops the units that a ready service replaces. Pacemaker has given them up before.
 pub(super) fn displace(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff, is_new: bool) {
-    let units = volume.service.ready().map(|kind| kind.displaced_units(planner.cluster_os())).unwrap_or_default();
+    let units = volume.service.ready().map_or_default(|kind| kind.displaced_units(planner.cluster_os()));
     for &index in &volume.nodes {
         for name in &units {
             is_managed(planner, volume, index, name, change);
@@ -70,7 +70,7 @@ fn disable(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, name: 
         );
     }
     let instance = name.strip_prefix("postgresql@").map(|instance| instance.trim_end_matches(".service"));
-    let is_generated = planner.machines[node_index].details.generated_units.contains(name) && instance.is_none();
+    let is_generated = planner.machines[node_index].generated_units.contains(name) && instance.is_none();
     if is_generated {
         let what = format!("{name} starts at boot, outside Pacemaker: a generator enables it");
         planner.check(Level::Warning, node, what, format!("turn that off in the configuration of {name}"));
@@ -120,7 +120,7 @@ pub(super) fn check(planner: &mut Planner<'_>, volume: &Volume) {
         }
     }
     for path in &volume.service.data {
-        let found = volume.nodes.iter().filter_map(|index| planner.machines[*index].details.directories.get(path));
+        let found = volume.nodes.iter().filter_map(|index| planner.machines[*index].directories.get(path));
         if found.filter_map(|found| found.settings.as_ref()).collect::<BTreeSet<_>>().len() > 1 {
             let what = format!("/etc/{} differs between the nodes", path.rsplit('/').next().unwrap_or_default());
             planner.check(Level::Warning, None, what, "copy it from the node with the right settings to the others");
@@ -135,7 +135,7 @@ pub(super) fn level_of_flaw(planner: &Planner<'_>, unit: &str) -> Level {
 
 /// Reports a unit that only starts other units. Returns whether it is one.
 fn check_umbrella(planner: &mut Planner<'_>, volume: &Volume, unit: &str) -> bool {
-    let parts = volume.nodes.iter().find_map(|index| planner.machines[*index].details.umbrellas.get(unit));
+    let parts = volume.nodes.iter().find_map(|index| planner.machines[*index].umbrellas.get(unit));
     let fix = match parts {
         _ if unit == "postgresql.service" && planner.cluster_os().installs() => USE_KIND.to_owned(),
         Some(parts) => format!("in its place, name the unit that does the work: {}", joined(parts, ", ")),
@@ -153,7 +153,7 @@ fn check_umbrella(planner: &mut Planner<'_>, volume: &Volume, unit: &str) -> boo
 /// Reports a known program that needs more than its directory.
 fn check_setting(planner: &mut Planner<'_>, volume: &Volume, unit: &str) {
     let Some(NeededSetting { file, loss, fix, .. }) = NeededSetting::of(unit) else { return };
-    let has_it = |index: &usize| planner.machines[*index].details.needed_settings.iter().any(|found| found == file);
+    let has_it = |index: &usize| planner.machines[*index].needed_settings.iter().any(|found| found == file);
     if !volume.nodes.iter().all(has_it) {
         let is_installed =
             |index: &usize| planner.facts.nodes[*index].read().is_some_and(|own| own.units.contains_key(unit));
@@ -170,7 +170,7 @@ fn check_setting(planner: &mut Planner<'_>, volume: &Volume, unit: &str) {
 fn check_data(planner: &mut Planner<'_>, volume: &Volume, unit: &str) {
     let Some(path) = known_data_directory(unit) else { return };
     let active = data::mounted_on(planner, volume).filter(|_| planner.cib().resource_of_unit(unit).is_some());
-    let found = planner.machines[active.unwrap_or(volume.nodes[0])].details.directories.get(&path);
+    let found = planner.machines[active.unwrap_or(volume.nodes[0])].directories.get(&path);
     let real = Path::new(found.map_or(&path, |found| &found.real_path));
     let mounts = planner.spec.volumes.iter().map(|volume| &volume.mount);
     let is_replicated = mounts.chain(&volume.service.data).any(|directory| real.starts_with(directory));

@@ -29,7 +29,7 @@ fn names(planner: &Planner<'_>, volume: &Volume) -> BTreeSet<String> {
 
 /// Who has entries in the directories of a service on a machine.
 fn ownerships<'m>(machine: &'m Machine, volume: &'m Volume) -> impl Iterator<Item = &'m Ownership> {
-    let found = volume.service.data.iter().filter_map(|path| machine.details.directories.get(path));
+    let found = volume.service.data.iter().filter_map(|path| machine.directories.get(path));
     found.flat_map(|directory| &directory.owners)
 }
 
@@ -37,10 +37,10 @@ fn ownerships<'m>(machine: &'m Machine, volume: &'m Volume) -> impl Iterator<Ite
 fn check_groups(planner: &mut Planner<'_>, volume: &Volume) {
     let users = names(planner, volume);
     let machines = || volume.nodes.iter().map(|index| &planner.machines[*index]);
-    let used = machines()
-        .flat_map(|machine| ownerships(machine, volume).filter_map(|found| machine.details.groups.get(&found.gid)));
+    let used =
+        machines().flat_map(|machine| ownerships(machine, volume).filter_map(|found| machine.groups.get(&found.gid)));
     let differs = |name: &&String| {
-        let ids = machines().filter_map(|machine| machine.details.groups.iter().find(|(_, own)| own == name));
+        let ids = machines().filter_map(|machine| machine.groups.iter().find(|(_, own)| own == name));
         ids.collect::<BTreeSet<_>>().len() > 1
     };
     let groups: BTreeSet<String> = used.filter(|name| !users.contains(*name)).filter(differs).cloned().collect();
@@ -54,21 +54,21 @@ fn check_groups(planner: &mut Planner<'_>, volume: &Volume) {
 
 /// The owner of a directory, unless that is root.
 pub(super) fn owner<'m>(machine: &'m Machine, path: &str) -> Option<&'m Account> {
-    account_with_id(machine, machine.details.directories.get(path)?.owner?)
+    account_with_id(machine, machine.directories.get(path)?.owner?)
 }
 
 fn account_with_id(machine: &Machine, uid: u32) -> Option<&Account> {
-    machine.details.users.iter().find(|account| uid != 0 && account.uid == uid && !account.name.is_empty())
+    machine.users.iter().find(|account| uid != 0 && account.uid == uid && !account.name.is_empty())
 }
 
 pub(super) fn account<'m>(machine: &'m Machine, name: &str) -> Option<&'m Account> {
-    machine.details.users.iter().find(|account| account.name == name)
+    machine.users.iter().find(|account| account.name == name)
 }
 
 /// Whether no other user or group of a machine has these ids. `group`: the name that the group may have.
 fn is_free(machine: &Machine, wanted: &Account, group: &str) -> bool {
-    machine.details.users.iter().all(|other| other.uid != wanted.uid || other.name == wanted.name)
-        && machine.details.groups.get(&wanted.gid).is_none_or(|name| name == group)
+    machine.users.iter().all(|other| other.uid != wanted.uid || other.name == wanted.name)
+        && machine.groups.get(&wanted.gid).is_none_or(|name| name == group)
 }
 
 /// The account that each node shall have. `model`: the node whose ids stay if possible. `None`: they are taken elsewhere.
@@ -78,7 +78,7 @@ fn wanted(planner: &Planner<'_>, volume: &Volume, name: &str, model: Option<usiz
     };
     let mut machines = model.iter().chain(&volume.nodes).map(|index| &planner.machines[*index]);
     let template = if let Some((machine, found)) = machines.find_map(|one| Some((one, account(one, name)?))) {
-        if fits(found, machine.details.groups.get(&found.gid).map_or(name, String::as_str)) {
+        if fits(found, machine.groups.get(&found.gid).map_or(name, String::as_str)) {
             return Some(found.clone());
         }
         found.clone()

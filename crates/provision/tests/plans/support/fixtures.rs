@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui_provision::spec::{Net, Spec};
+use hatui_provision::spec::Spec;
 use hatui_provision::{Address, Disk, Drbd, Facts, File, Host, Input, KeyPair, Machine, NewKeys, Probe, Unit};
+use ipnet::IpNet;
 use proptest::test_runner::{Config as ProptestConfig, RngSeed};
 
 /// Compares a text with its golden file in `snapshots/provision`.
@@ -49,6 +50,11 @@ pub(crate) fn libvirt_spec() -> Spec {
 
 /// A Debian 12 without a cluster, with a blank disk of 4 GiB.
 pub(crate) fn blank(spec: &Spec, at: usize) -> Machine {
+    blank_with(spec, at, Machine::default())
+}
+
+/// The same, with what else a machine has reported.
+pub(crate) fn blank_with(spec: &Spec, at: usize, reported: Machine) -> Machine {
     let node = &spec.nodes[at];
     let disk = |path: &str, size| Disk {
         path: path.to_owned(),
@@ -72,13 +78,13 @@ pub(crate) fn blank(spec: &Spec, at: usize) -> Machine {
         addresses: vec![Address {
             device: "eth0".to_owned(),
             mac: format!("52:54:00:00:00:0{at}"),
-            net: Net { address: node.address, prefix: 24 },
+            net: IpNet::new(node.address, 24).unwrap(),
         }],
         names: spec.nodes.iter().map(|node| (node.name.clone(), vec![node.address])).collect(),
         disks: vec![system, disk("/dev/vdb", 4 << 30)],
         units: BTreeMap::from([("ssh.service".to_owned(), Unit { enabled: true, active: true })]),
         drbd: Drbd { module: "8.4.11".to_owned(), ..Drbd::default() },
-        ..Machine::default()
+        ..reported
     }
 }
 
@@ -109,7 +115,7 @@ pub(crate) fn host() -> Host {
         kvm: true,
         volumes: BTreeMap::from([("debian-12-genericcloud-amd64.qcow2".to_owned(), 3 << 30)]),
         pool: "/var/lib/libvirt/images".to_owned(),
-        network: vec![Net::parse("192.168.122.1/24").unwrap()],
+        network: vec!["192.168.122.1/24".parse::<IpNet>().unwrap()],
         ..Host::default()
     }
 }

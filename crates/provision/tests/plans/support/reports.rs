@@ -3,10 +3,11 @@
 use std::fmt::Write as _;
 
 use hatui_base::wire::Stamp;
+use hatui_provision::Host;
 use hatui_provision::spec::Spec;
 use hatui_provision::{Facts, Input, Level, Machine, Plan, Probe, plan, read_host, read_machine};
 
-use super::fixtures::{EXISTING, blank, facts, host};
+use super::fixtures::{EXISTING, blank_with, facts, host};
 use super::in_sandbox::NONCE;
 
 /// A report with these frames. A payload follows `|`.
@@ -23,7 +24,7 @@ pub(crate) fn nodes(spec: &Spec, system: &str, frames: &[&str], change: impl Fn(
     let read = read_machine(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
     let (id, version) = system.split_once(' ').unwrap();
     facts([0, 1].map(|at| {
-        let mut machine = Machine { details: read.details.clone(), packages: read.packages.clone(), ..blank(spec, at) };
+        let mut machine = blank_with(spec, at, read.clone());
         (machine.system, machine.version) = (id.to_owned(), version.to_owned());
         change(&mut machine);
         machine
@@ -53,10 +54,10 @@ pub(crate) fn with_drbd(lines: &str) -> Spec {
 /// The plan for new machines on a host without apt, which also reports these frames.
 pub(crate) fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
     let read = read_host(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
-    let mut host = host();
+    let Host { kvm, mut volumes, pool, network, .. } = host();
+    volumes.extend(read.volumes.clone());
+    let mut host = Host { kvm, volumes, pool, network, ..read };
     host.machine.is_root = !frames.iter().any(|frame| frame.starts_with("user "));
-    host.volumes.extend(read.volumes);
-    (host.details, host.machine.details) = (read.details, read.machine.details);
     (host.machine.system, host.machine.version) = ("almalinux".to_owned(), "9.6".to_owned());
     plan(spec, &Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..facts([]) })
 }

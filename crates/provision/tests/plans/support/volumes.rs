@@ -25,8 +25,7 @@ pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2
 
 /// Gives a machine a copy, in DRBD's terms: `new` or `data`, its file system, and if it is up its role, disk and connection.
 pub(crate) fn set_copy(machine: &mut Machine, state: &str) {
-    let pick =
-        |known: &[&str]| state.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
+    let pick = |known: &[&str]| state.split(' ').find(|word| known.contains(word)).map_or_default(str::to_owned);
     let replica = DrbdCopy {
         format: 8,
         peers: 1,

@@ -48,7 +48,7 @@ pub(super) fn unknown(cluster: &Cluster) -> Value {
 pub(super) fn disagreements(cluster: &Cluster, now: Stamp) -> Value {
     let to_json = |(key, since): (&FactKey, Stamp)| {
         let per_node = cluster.per_node_of(core::slice::from_ref(key), now);
-        let cells = per_node.rows.first().map(|row| row.cells.as_slice()).unwrap_or_default();
+        let cells = per_node.rows.first().map_or_default(|row| row.cells.as_slice());
         let reports = per_node.nodes.iter().zip(cells).map(|((node, _), cell)| {
             let view = cluster.views().get(node);
             json!({

@@ -3,7 +3,7 @@
 //! Every key is always present; unknown values are `null`. States of the cluster are spelled as by the tools; hatui's own
 //! (`verdict`, `severity`, `freshness`, …) are lower case.
 
-use super::{current, exit_code, failover};
+use super::{current, failover};
 use crate::model::cluster::headline::headline;
 use crate::model::{Cluster, NodeName, Text};
 use crate::text::clock::rfc3339;
@@ -32,7 +32,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "title": title.map(Text::new),
         "simulated": simulated,
         "verdict": cluster.verdict(),
-        "exit_code": exit_code(cluster.verdict()),
+        "exit_code": cluster.verdict().exit_code(),
         "headline": headline(cluster, now),
         "claim": cluster.health(),
         "source": source.map(|(key, freshness)| serde_json::json!({ "node": node_name(cluster, key), "freshness": freshness })),

@@ -58,7 +58,7 @@ fn connection(connection: &NodeConnection, last_update: Option<Stamp>, now: Stam
         NodeConnection::Lost { trouble: error, .. } => ("lost", Some(error)),
     };
     let error =
-        error.map(|ConnectionError { kind, cause, hint }| json!({ "kind": kind, "cause": cause, "help": hint }));
+        error.map(|ConnectionError { kind, cause, hint, .. }| json!({ "kind": kind, "cause": cause, "help": hint }));
     json!({
         "word": word,
         "freshness": Freshness::of(last_update, now),
@@ -70,7 +70,7 @@ fn connection(connection: &NodeConnection, last_update: Option<Stamp>, now: Stam
 
 fn feed(feed: Feed, view: &View, now: Stamp) -> Value {
     let failing = view.failing.iter().filter(|((source, _), _)| *source == feed).map(|((_, tool), observed)| {
-        let ConnectionError { kind, cause, hint } = &observed.value;
+        let ConnectionError { kind, cause, hint, .. } = &observed.value;
         json!({ "tool": tool, "since": rfc3339(observed.since), "kind": kind, "cause": cause, "help": hint })
     });
     json!({

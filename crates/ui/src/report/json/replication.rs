@@ -2,6 +2,8 @@
 
 use serde_json::{Value, json};
 
+use crate::model::Progress;
+use crate::model::tools::copies::CopyRole;
 use crate::model::tools::copies::{CommitWait, CopySet, DataCopy};
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy,
@@ -29,7 +31,8 @@ pub(super) fn copies(cluster: &Cluster) -> Value {
 fn data_copy(copy: &DataCopy) -> Value {
     json!({
         "node": copy.node,
-        "role": copy.role.word(),
+        // PostgreSQL's word, on which scripts rely.
+    "role": if copy.role == CopyRole::Replica { "standby" } else { copy.role.word() },
         "state": copy.state.word().replace(' ', "-"),
         "cause": copy.cause,
         "lag_bytes": copy.lag,
@@ -83,7 +86,7 @@ fn resync(resync: &Resync) -> Value {
         "state": resync.state.word(),
         "reported_by": resync.reported_by,
         "verify": resync.verify,
-        "done_percent": resync.done.map(|done| f64::from(done) / 100.0),
+        "done_percent": resync.done.map(Progress::percent),
         "left_kib": resync.left_kib,
         "rate_kib_s": resync.rate_kib_s,
         "eta_s": resync.eta_s,

@@ -46,7 +46,7 @@ fn resource(branch: Branch<'_>) -> Value {
         "agent": primitive.map(|primitive| &primitive.agent),
         "role": primitive.map(|primitive| &primitive.role).filter(|role| **role != Role::Unknown).map(Role::word),
         "target": target.map(Role::word),
-        "nodes": primitive.map(|primitive| primitive.on.as_slice()).unwrap_or_default(),
+        "nodes": primitive.map_or_default(|primitive| primitive.on.as_slice()),
         "runs_on": branch.primitives().into_iter().flat_map(|part| &part.on).collect::<BTreeSet<_>>(),
         "pending": primitive.and_then(|primitive| primitive.pending.as_ref()),
         "managed": managed,

@@ -10,7 +10,7 @@ pub(super) fn add_node(metrics: &mut Exposition<'_>, reporter: &Text, view: &Vie
     }
     let Some(links) = &view.links else { return };
     let ring = quorum.and_then(|quorum| quorum.ring.as_deref()).unwrap_or_default();
-    let node_id = quorum.and_then(|quorum| quorum.local).map(|id| id.to_string()).unwrap_or_default();
+    let node_id = quorum.and_then(|quorum| quorum.local).map_or_default(|id| id.to_string());
     let is_faulty =
         |link: &&Link| link.peers.values().chain(&link.whole).any(|state| *state == LinkState::Disconnected);
     for link in &links.value {

@@ -15,10 +15,11 @@ pub use families::table;
 
 use super::current;
 use super::json::node_name;
+use crate::model::claim::Verdict;
 use crate::model::cluster::findings::Severity;
 use crate::model::tools::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::tools::fencing::evidence::DeviceState;
-use crate::model::{Cluster, Feed, Primitive, Takeover, Verdict};
+use crate::model::{Cluster, Feed, Primitive, Takeover};
 use crate::session::Session;
 use crate::wire::Stamp;
 

@@ -76,7 +76,7 @@ fn add_item(metrics: &mut Exposition<'_>, item: &Item, parents: Parents<'_>) {
 fn add_primitive(metrics: &mut Exposition<'_>, primitive: &Primitive, Parents { group, clone }: Parents<'_>) {
     let Primitive { id, agent, on, .. } = primitive;
     let role = primitive.role.word().to_lowercase();
-    let managed = primitive.managed.map(|managed| managed.to_string()).unwrap_or_default();
+    let managed = primitive.managed.map_or_default(|managed| managed.to_string());
     for node in on.iter().map(NodeName::as_str).chain(on.is_empty().then_some("")) {
         for (status, value) in [
             ("active", Some(!on.is_empty())),

@@ -4,10 +4,10 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::widgets::{Clear, Widget};
 
-use crate::app::actions::Offer;
 use crate::app::event::{Hit, LineHit};
 use crate::app::screen::Overlay;
 use crate::pages::drill::confirmation;
+use crate::session::actions::Offer;
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::app::Pane;
+use crate::model::claim::Verdict;
 use crate::model::reports::observation::DrbdMode;
-use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, NodeName, Verdict, View, units};
+use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, NodeName, View, units};
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

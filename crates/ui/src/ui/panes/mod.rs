@@ -28,8 +28,9 @@ use super::widgets::frame::frame;
 use super::widgets::line::{after, put, put_line, put_quiet_lines, width};
 use crate::app::event::Hit;
 use crate::app::{App, Pane, Row, Subject};
+use crate::model::Feed;
+use crate::model::claim::Verdict;
 use crate::model::units::joined;
-use crate::model::{Feed, Verdict};
 use crate::text::{Line, Tone};
 use crate::ui::symbols;
 
@@ -72,7 +73,7 @@ pub(super) fn has_chart(app: &App, pane: Pane) -> bool {
 
 /// Whether all that a pane shows is known to be in order.
 pub(super) fn is_sound(app: &App, pane: Pane) -> bool {
-    summary::summarize(pane, 0, &Scene::new(app, Appearance::default())).0 == Tone::Good
+    summary::is_sound(pane, &Scene::new(app, Appearance::default()))
 }
 
 /// The columns in which the rows of the replication are whole; `None`: it has a database, or it or the links show a problem, and need the whole width.

@@ -2,7 +2,7 @@
 
 use super::widest;
 use crate::model::reports::machine::MachineUsage;
-use crate::model::reports::values::ValueSubject;
+use crate::model::tools::tool_value::ValueSubject;
 use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState, units};
 use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;

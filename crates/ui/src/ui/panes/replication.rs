@@ -257,7 +257,7 @@ fn resync_lines(
     let first = match resync.done {
         Some(done) => {
             let (full, empty) = bar(done, columns.bar);
-            cells.and(tone, full).and(Tone::Dim, empty).space(1).and(tone, units::percent(done))
+            cells.and(tone, full).and(Tone::Dim, empty).space(1).and(tone, done.to_string())
         }
         None if resync.state.is_congested() => cells.and(tone, "falls behind"),
         None => cells.and(tone, "progress unknown"),

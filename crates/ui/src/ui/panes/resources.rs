@@ -54,9 +54,6 @@ impl ResourceColumns {
     }
 }
 
-/// The start of the note with the other nodes of a resource that is active on several.
-const ALSO: &str = "also on ";
-
 /// The line of a resource; of a service, with where it would go if its node were lost.
 pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, room: usize, scene: &Scene<'_>) -> Line {
     let resources = scene.state.status.as_ref().map_or(&[][..], |status| &status.resources);
@@ -90,14 +87,15 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
     let name_room = columns.name.saturating_sub(indent);
     if let Some(primitive) = branch.primitive() {
         let state = StateLabel::of(primitive, scene);
-        let name = if state.tone == Tone::Good { Tone::Plain } else { state.tone };
+        let tone = state.attention.tone();
+        let name = if state.attention == Attention::Sound { Tone::Plain } else { tone };
         let on: Vec<&str> = primitive.on.iter().map(NodeName::as_str).collect();
         let mut cells = Line::default()
             .space(indent)
-            .and(state.tone, format!("{} ", state.sign))
+            .and(tone, format!("{} ", state.sign))
             .cell(name_room, name, primitive.id.as_str())
             .space(2)
-            .cell(columns.role, state.tone, &state.word)
+            .cell(columns.role, tone, &state.word)
             .space(2)
             .cell(columns.node, Tone::Plain, &cut_middle(on.first().copied().unwrap_or_default(), columns.node))
             .space(2);
@@ -105,11 +103,12 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
             cells = cells.cell(columns.agent, Tone::Dim, &primitive.agent).space(2);
         }
         let left = room.saturating_sub(cells.columns());
-        let wanted: usize = state.notes.iter().map(|(_, text)| width(text) + 2).sum();
-        for (at, (tone, text)) in state.notes.into_iter().enumerate() {
+        let wanted: usize = state.notes.iter().map(|note| width(note.piece().1) + 2).sum();
+        for (at, note) in state.notes.iter().enumerate() {
+            let (tone, text) = note.piece();
             // If the names do not fit, their number is shown.
-            let cut = wanted > left + 2 && text.starts_with(ALSO);
-            let text = if cut { format!("on {} nodes", on.len()) } else { text };
+            let cut = wanted > left + 2 && matches!(note, StateNote::AlsoOn(_));
+            let text = if cut { format!("on {} nodes", on.len()) } else { text.to_owned() };
             cells = cells.and(Tone::Plain, if at > 0 { ", " } else { "" }).and(tone, text);
         }
         // A truncated address would be a different one.
@@ -150,26 +149,69 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
 /// The state and the node of an open group. Members that differ are represented by the one that needs attention most.
 fn group_cells(group: Branch<'_>, columns: &ResourceColumns, scene: &Scene<'_>) -> Line {
     let members = group.primitives();
-    let urgency = |state: &StateLabel| {
-        [Tone::Dim, Tone::Warn, Tone::Accent, Tone::Bad].iter().position(|tone| *tone == state.tone)
-    };
-    let worst = members.iter().map(|member| StateLabel::of(member, scene)).max_by_key(urgency);
-    let Some(StateLabel { tone, word, notes, .. }) = worst else { return Line::of(Tone::Dim, group.kind()) };
+    let worst = members.iter().map(|member| StateLabel::of(member, scene)).max_by_key(|state| state.attention);
+    let Some(StateLabel { attention, word, notes, .. }) = worst else { return Line::of(Tone::Dim, group.kind()) };
     let node = members.iter().find_map(|member| member.on.first()).map_or("", NodeName::as_str);
-    let cells = Line::default().cell(columns.role, tone, &word).space(2);
+    let cells = Line::default().cell(columns.role, attention.tone(), &word).space(2);
     let cells = cells.cell(columns.node, Tone::Plain, &cut_middle(node, columns.node)).space(1);
     let cells =
         if columns.agent > 0 { cells.space(1).cell(columns.agent, Tone::Dim, group.kind()).space(1) } else { cells };
-    let trouble = notes.into_iter().find(|(tone, text)| *tone == Tone::Bad && !text.starts_with(ALSO));
-    trouble.into_iter().fold(cells, |cells, (tone, text)| cells.space(1).and(tone, text))
+    for note in notes {
+        if let StateNote::Trouble(text) = note {
+            return cells.space(1).and(Tone::Bad, text);
+        }
+    }
+    cells
+}
+
+/// How much attention the state of a resource needs, from the least.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Attention {
+    Sound,
+    /// It is disabled, or its state is old.
+    Inactive,
+    Warning,
+    /// It is promoted, or changes its role.
+    Notable,
+    Critical,
+}
+
+impl Attention {
+    fn tone(self) -> Tone {
+        match self {
+            Self::Sound => Tone::Good,
+            Self::Inactive => Tone::Dim,
+            Self::Warning => Tone::Warn,
+            Self::Notable => Tone::Accent,
+            Self::Critical => Tone::Bad,
+        }
+    }
+}
+
+/// A note beside the state of a resource.
+enum StateNote {
+    /// The other nodes of a resource that is active on several.
+    AlsoOn(String),
+    /// What makes its state critical.
+    Trouble(String),
+    Other(Tone, String),
+}
+
+impl StateNote {
+    fn piece(&self) -> (Tone, &str) {
+        match self {
+            Self::AlsoOn(text) | Self::Trouble(text) => (Tone::Bad, text),
+            Self::Other(tone, text) => (*tone, text),
+        }
+    }
 }
 
 /// The state of a resource as shown.
 struct StateLabel {
-    tone: Tone,
+    attention: Attention,
     sign: &'static str,
     word: String,
-    notes: Vec<(Tone, String)>,
+    notes: Vec<StateNote>,
 }
 
 fn is_set(flag: Option<bool>) -> bool {
@@ -180,70 +222,70 @@ impl StateLabel {
     fn of(primitive: &Primitive, scene: &Scene<'_>) -> Self {
         let role = &primitive.role;
         let disabled = primitive.target == Some(Role::Stopped);
-        let (mut tone, mut sign) = match role {
-            Role::Stopped if disabled => (Tone::Dim, symbols::INACTIVE),
-            Role::Stopped => (Tone::Warn, symbols::WARN),
-            role if role.is_moving() => (Tone::Accent, symbols::MOVING),
-            Role::Promoted => (Tone::Accent, symbols::GOOD),
-            Role::Unknown | Role::Other(_) => (Tone::Warn, symbols::UNKNOWN),
-            _ => (Tone::Good, symbols::GOOD),
+        let (mut attention, mut sign) = match role {
+            Role::Stopped if disabled => (Attention::Inactive, symbols::INACTIVE),
+            Role::Stopped => (Attention::Warning, symbols::WARN),
+            role if role.is_moving() => (Attention::Notable, symbols::MOVING),
+            Role::Promoted => (Attention::Notable, symbols::GOOD),
+            Role::Unknown | Role::Other(_) => (Attention::Warning, symbols::UNKNOWN),
+            _ => (Attention::Sound, symbols::GOOD),
         };
         let mut word = role.word().to_owned();
-        let mut notes: Vec<(Tone, String)> = Vec::new();
-        if !scene.status_is_fresh() && tone != Tone::Warn {
-            (tone, sign) = (Tone::Dim, symbols::UNKNOWN);
+        let mut notes = Vec::new();
+        if !scene.status_is_fresh() && attention != Attention::Warning {
+            (attention, sign) = (Attention::Inactive, symbols::UNKNOWN);
             word = format!("was {role}");
         }
         if is_set(primitive.orphaned) {
-            (tone, sign) = (Tone::Warn, symbols::WARN);
-            notes.push((Tone::Warn, "orphaned".to_owned()));
+            (attention, sign) = (Attention::Warning, symbols::WARN);
+            notes.push(StateNote::Other(Tone::Warn, "orphaned".to_owned()));
         }
         if primitive.is_on_too_many_nodes() {
-            (tone, sign) = (Tone::Bad, symbols::BAD);
-            notes.push((Tone::Bad, format!("{ALSO}{}", joined(primitive.on.iter().skip(1), " and "))));
+            (attention, sign) = (Attention::Critical, symbols::BAD);
+            notes.push(StateNote::AlsoOn(format!("also on {}", joined(primitive.on.iter().skip(1), " and "))));
         }
         // The state on a lost node is unknown, whatever the cluster status reports.
         if let Some(lost) = primitive.on.iter().find(|node| !is_reliable(scene.node_state(node))) {
-            (tone, sign) = (Tone::Bad, symbols::UNKNOWN);
+            (attention, sign) = (Attention::Critical, symbols::UNKNOWN);
             let state = short(scene.node_state(lost));
             let note = if primitive.on.len() > 1 { format!("{lost} {state}") } else { state.to_owned() };
-            notes.insert(0, (Tone::Bad, note));
+            notes.insert(0, StateNote::Trouble(note));
             word = format!("was {role}");
         }
         if is_set(primitive.failed) {
-            (tone, sign) = (Tone::Bad, symbols::BAD);
+            (attention, sign) = (Attention::Critical, symbols::BAD);
             if *role != Role::Started {
-                notes.insert(0, (Tone::Plain, role.word().to_owned()));
+                notes.insert(0, StateNote::Other(Tone::Plain, role.word().to_owned()));
             }
             "FAILED".clone_into(&mut word);
             if is_set(primitive.failure_ignored) {
-                notes.push((Tone::Dim, "failure ignored".to_owned()));
+                notes.push(StateNote::Other(Tone::Dim, "failure ignored".to_owned()));
             }
         }
         if is_set(primitive.blocked) {
-            (tone, sign) = (Tone::Bad, symbols::BAD);
-            notes.push((Tone::Bad, "blocked".to_owned()));
+            (attention, sign) = (Attention::Critical, symbols::BAD);
+            notes.push(StateNote::Trouble("blocked".to_owned()));
         }
         if is_set(primitive.maintenance) {
-            notes.push((Tone::Warn, "maintenance".to_owned()));
+            notes.push(StateNote::Other(Tone::Warn, "maintenance".to_owned()));
         } else if primitive.managed == Some(false) {
-            notes.push((Tone::Warn, "unmanaged".to_owned()));
+            notes.push(StateNote::Other(Tone::Warn, "unmanaged".to_owned()));
         }
-        if primitive.managed == Some(false) && matches!(tone, Tone::Good | Tone::Accent) {
-            (tone, sign) = (Tone::Warn, symbols::WARN);
+        if primitive.managed == Some(false) && matches!(attention, Attention::Sound | Attention::Notable) {
+            (attention, sign) = (Attention::Warning, symbols::WARN);
         }
         if disabled {
-            notes.push((Tone::Dim, "disabled".to_owned()));
+            notes.push(StateNote::Other(Tone::Dim, "disabled".to_owned()));
         }
         if let Some(pending) = &primitive.pending
             && !word.ends_with(pending.as_str())
         {
-            notes.push((Tone::Accent, format!("{pending}{}", symbols::CUT)));
+            notes.push(StateNote::Other(Tone::Accent, format!("{pending}{}", symbols::CUT)));
         }
         if let Some(node) = &primitive.locked_to {
-            notes.push((Tone::Warn, format!("locked to {node}")));
+            notes.push(StateNote::Other(Tone::Warn, format!("locked to {node}")));
         }
-        Self { tone, sign, word, notes }
+        Self { attention, sign, word, notes }
     }
 }
 
@@ -265,8 +307,8 @@ fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, St
     }
     let mut notes = flags(branch);
     let states: Vec<StateLabel> = primitives.iter().map(|primitive| StateLabel::of(primitive, scene)).collect();
-    let bad = states.iter().filter(|state| state.tone == Tone::Bad).count();
-    let warn = states.iter().filter(|state| state.tone == Tone::Warn).count();
+    let bad = states.iter().filter(|state| state.attention == Attention::Critical).count();
+    let warn = states.iter().filter(|state| state.attention == Attention::Warning).count();
     let runs = |primitive: &&&Primitive| !matches!(primitive.role, Role::Stopped | Role::Unknown);
     let running = primitives.iter().filter(runs).count();
     if closed {

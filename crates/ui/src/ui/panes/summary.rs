@@ -3,19 +3,55 @@
 use super::empty;
 use crate::app::Pane;
 use crate::model::reports::observation::DrbdMode;
-use crate::model::{Feed, ReplicaSet, ReplicaVolume};
+use crate::model::tools::copies::CopySet;
+use crate::model::{DrbdConnection, Feed, LinkRow, ReplicaSet, ReplicaVolume};
+use crate::text::copy_lines::CopiesState;
 use crate::text::{Tone, copy_lines, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 
+/// Whether all that a pane shows is known to be in order.
+pub(in crate::ui) fn is_sound(pane: Pane, scene: &Scene<'_>) -> bool {
+    let state = scene.state;
+    match pane {
+        Pane::Nodes => state.nodes.iter().all(|row| row.state.is_up()) && scene.status_is_fresh(),
+        Pane::Replication => match shown_database(scene) {
+            Some(set) => scene.status_is_fresh() && CopiesState::of(set) == CopiesState::Sound,
+            None => are_volumes_sound(&state.replicas),
+        },
+        Pane::Quorum => {
+            let are_links_up = !state.links.is_empty() && state.links.iter().all(LinkRow::is_up);
+            are_links_up && !scene.cluster.is_split() && !has_lost_quorum(scene)
+        }
+        Pane::Resources | Pane::Findings | Pane::Events => false,
+    }
+}
+
+/// Copies that are not connected can all be `UpToDate`, and still differ.
+fn are_volumes_sound(replicas: &[ReplicaSet]) -> bool {
+    let volumes = || replicas.iter().flat_map(|replica| &replica.volumes);
+    let wanted: usize = volumes().map(ReplicaVolume::wanted).sum();
+    let up_to_date: usize = volumes().map(ReplicaVolume::up_to_date).sum();
+    wanted > 0 && up_to_date == wanted && !has_standalone(replicas) && replicas.iter().all(ReplicaSet::is_in_sync)
+}
+
+fn has_standalone(replicas: &[ReplicaSet]) -> bool {
+    replicas.iter().flat_map(|replica| &replica.ties).any(DrbdConnection::is_standalone)
+}
+
+fn has_lost_quorum(scene: &Scene<'_>) -> bool {
+    let is_lost = scene.state.quorum.as_ref().is_some_and(|quorum| quorum.quorate == Some(false));
+    is_lost && scene.cluster.has_current_quorum(scene.now)
+}
+
 /// The summary of a pane, with its tone. An event is shortened to `room` columns.
 pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (Tone, String) {
+    let tone = || if is_sound(pane, scene) { Tone::Good } else { Tone::Warn };
     match pane {
         Pane::Nodes => {
             let nodes = &scene.state.nodes;
             let up = nodes.iter().filter(|row| row.state.is_up()).count();
-            let tone = if up == nodes.len() && scene.status_is_fresh() { Tone::Good } else { Tone::Warn };
-            (tone, format!("{up}/{} up", nodes.len()))
+            (tone(), format!("{up}/{} up", nodes.len()))
         }
         Pane::Resources => {
             let mut all = 0;
@@ -32,7 +68,13 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
                 .map_or(Tone::Dim, |finding| symbols::severity(finding.severity).0);
             (tone, if findings.is_empty() { "none".to_owned() } else { findings.len().to_string() })
         }
-        Pane::Replication if let Some(summary) = of_databases(scene) => summary,
+        Pane::Replication if let Some(set) = shown_database(scene) => {
+            if scene.status_is_fresh() {
+                copy_lines::summary(set)
+            } else {
+                unknown(Feed::Pacemaker, scene)
+            }
+        }
         Pane::Replication => {
             let volumes = || scene.state.replicas.iter().flat_map(|replica| &replica.volumes);
             let all: usize = volumes().map(ReplicaVolume::wanted).sum();
@@ -43,26 +85,16 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
                 return if none { (Tone::Dim, "no DRBD".to_owned()) } else { unknown(Feed::Drbd, scene) };
             }
             let resyncs = volumes().any(|volume| !volume.syncs.is_empty());
-            let standalone = scene
-                .state
-                .replicas
-                .iter()
-                .flat_map(|replica| &replica.ties)
-                .any(crate::model::DrbdConnection::is_standalone);
-            if standalone {
+            if has_standalone(&scene.state.replicas) {
                 return (Tone::Bad, format!("{} StandAlone", symbols::BAD));
             }
-            // Copies that are not connected can all be UpToDate, and still differ.
-            let is_in_sync = scene.state.replicas.iter().all(ReplicaSet::is_in_sync);
-            let tone = if up_to_date == all && is_in_sync { Tone::Good } else { Tone::Warn };
-            (tone, format!("{up_to_date}/{all} UpToDate{}", if resyncs { ", resync" } else { "" }))
+            (tone(), format!("{up_to_date}/{all} UpToDate{}", if resyncs { ", resync" } else { "" }))
         }
         Pane::Quorum => {
             if scene.cluster.is_split() {
                 return (Tone::Bad, format!("{} SPLIT", symbols::BAD));
             }
-            let is_lost = scene.state.quorum.as_ref().is_some_and(|quorum| quorum.quorate == Some(false));
-            if is_lost && scene.cluster.has_current_quorum(scene.now) {
+            if has_lost_quorum(scene) {
                 return (Tone::Bad, format!("{} NO QUORUM", symbols::BAD));
             }
             let links = &scene.state.links;
@@ -70,8 +102,7 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
                 return unknown(Feed::Corosync, scene);
             }
             let up = links.iter().filter(|row| row.is_up()).count();
-            let tone = if up == links.len() { Tone::Good } else { Tone::Warn };
-            (tone, format!("{up}/{} up", links.len()))
+            (tone(), format!("{up}/{} up", links.len()))
         }
         Pane::Events => match scene.cluster.log().newest_first().next() {
             None => (Tone::Dim, "none".to_owned()),
@@ -96,12 +127,12 @@ fn unknown(feed: Feed, scene: &Scene<'_>) -> (Tone, String) {
 }
 
 /// The first database with a problem, unless DRBD has one. Without DRBD, else the first one.
-fn of_databases(scene: &Scene<'_>) -> Option<(Tone, String)> {
-    let mut all = scene.cluster.databases().sets.iter().map(copy_lines::summary);
-    let troubled = all.clone().find(|(tone, _)| *tone == Tone::Warn);
-    let replicas = &scene.state.replicas;
-    troubled
-        .filter(|_| replicas.iter().all(ReplicaSet::is_in_sync))
-        .or_else(|| all.next().filter(|_| replicas.is_empty()))
-        .map(|summary| if scene.status_is_fresh() { summary } else { unknown(Feed::Pacemaker, scene) })
+fn shown_database<'a>(scene: &Scene<'a>) -> Option<&'a CopySet> {
+    let (sets, replicas) = (&scene.cluster.databases().sets, &scene.state.replicas);
+    if replicas.iter().all(ReplicaSet::is_in_sync)
+        && let Some(troubled) = sets.iter().find(|set| CopiesState::of(set) == CopiesState::Degraded)
+    {
+        return Some(troubled);
+    }
+    if replicas.is_empty() { sets.first() } else { None }
 }

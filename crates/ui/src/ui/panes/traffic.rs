@@ -87,7 +87,7 @@ pub(super) fn draw_latency(buffer: &mut Buffer, area: Rect, link: &LinkRow, scen
     };
     let between = scene.state.links.iter().filter(|other| other.a == link.a && other.b == link.b && is_measured(other));
     for (link, tone) in between.zip(LINK_TONES) {
-        let times = scene.cluster.latency_times(link);
+        let times = &link.trail_times;
         // The chart moves with each new value, not with each second: a slow terminal gets less to draw.
         let newest = times.last().copied().unwrap_or(scene.now);
         let samples = times.iter().rev().zip(link.trail.iter().rev());

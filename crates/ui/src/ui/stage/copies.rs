@@ -207,10 +207,8 @@ fn summary(replica: &ReplicaSet, area: Rect, scene: &Scene<'_>) -> Line {
 }
 
 fn progress(resync: &Resync, scene: &Scene<'_>) -> Line {
-    let line = Line::of(
-        Tone::Accent,
-        resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!(" {}", units::percent(done))),
-    );
+    let line =
+        Line::of(Tone::Accent, resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!(" {done}")));
     match resync.eta_s {
         _ if resync.is_paused() => line.and(Tone::Warn, ", paused"),
         _ if resync.stalled(scene.now).is_some() => line.and(Tone::Warn, ", stalled"),

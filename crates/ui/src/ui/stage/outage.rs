@@ -96,7 +96,7 @@ fn text_beside(
 }
 
 fn result_line(figure: Option<&OutageFigure>, recovery: Option<&Recovery<'_>>, scene: &Scene<'_>, room: u16) -> Line {
-    let named = recovery.map(|recovery| recovery.services.as_slice()).unwrap_or_default();
+    let named = recovery.map_or_default(|recovery| recovery.services.as_slice());
     let Some(figure) = figure else {
         if !named.is_empty() {
             return Line::of(Tone::Good, "the client has missed no answer");

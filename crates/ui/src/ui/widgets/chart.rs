@@ -1,5 +1,6 @@
 //! Progress bars and meters.
 
+use crate::model::Progress;
 use crate::text::{Line, Tone};
 use crate::ui::symbols::{EMPTY, FULL, INFO, USED};
 
@@ -14,9 +15,9 @@ pub(in crate::ui) fn meter(percent: u64, columns: usize) -> Line {
     Line::of(usage_tone(percent), USED.repeat(used)).and(Tone::Dim, INFO.repeat(columns - used))
 }
 
-/// A bar of `columns` columns for a progress of `done` hundredths of a percent. It is full only at 100 %.
-pub(in crate::ui) fn bar(done: u16, columns: usize) -> (String, String) {
-    let full = usize::from(done.min(10_000)) * columns / 10_000;
+/// A bar of `columns` columns. It is full only at 100 %.
+pub(in crate::ui) fn bar(done: Progress, columns: usize) -> (String, String) {
+    let full = done.done_of(columns);
     (FULL.repeat(full), EMPTY.repeat(columns - full))
 }
 
@@ -31,8 +32,8 @@ mod tests {
 
     #[test]
     fn a_bar_is_full_only_at_100_percent() {
-        assert_eq!(bar(9_999, 10), ("▓▓▓▓▓▓▓▓▓".to_owned(), "░".to_owned()));
-        assert_eq!(bar(10_000, 4), ("▓▓▓▓".to_owned(), String::new()));
-        assert_eq!(bar(60_000, 4).0, "▓▓▓▓");
+        assert_eq!(bar(Progress::from_hundredths(9_999), 10), ("▓▓▓▓▓▓▓▓▓".to_owned(), "░".to_owned()));
+        assert_eq!(bar(Progress::from_hundredths(10_000), 4), ("▓▓▓▓".to_owned(), String::new()));
+        assert_eq!(bar(Progress::from_hundredths(60_000), 4).0, "▓▓▓▓");
     }
 }

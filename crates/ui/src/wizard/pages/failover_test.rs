@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::{WizardScreen, chain, paragraph, wrapped};
 use crate::model::units::format_seconds;
-use crate::provision::TestPart;
+use crate::provision::failover_test::TestPart;
 use crate::report::completion::undo_lines;
 use crate::report::connection_lines;
 use crate::report::failover_test::outages_text;
@@ -15,8 +15,7 @@ use crate::wizard::failover_test::TestPageState;
 
 impl Wizard {
     pub(super) fn test_question_screen(&self) -> WizardScreen {
-        let outages =
-            self.session.as_ref().map(|session| outages_text(session.spec(), &TestPart::ALL)).unwrap_or_default();
+        let outages = self.session.as_ref().map_or_default(|session| outages_text(session.spec(), &TestPart::ALL));
         let lines = wrapped(outages.lines().map(Line::plain), self.width());
         let mut screen = self.empty_screen("Test the failover?", lines.len() + 2);
         self.put_scrolled(&mut screen, lines, Line::of(Tone::Title, format!("Type {} to start:", self.draft.name)));

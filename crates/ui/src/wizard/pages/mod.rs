@@ -59,8 +59,7 @@ fn wrapped(lines: impl IntoIterator<Item = Line>, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
     for mut line in lines {
         let text = line.text();
-        // A row of the overview: its text wraps beside the label.
-        if matches!(&line.0[..], [(Tone::Accent, label), _] if label.ends_with(' ')) {
+        if line.has_label() {
             let body = Line(line.0.split_off(1));
             page.hanging(line, body);
         } else if text.starts_with(['+', '-']) && line.columns() <= width {

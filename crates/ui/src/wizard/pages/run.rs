@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::{WizardScreen, chain, rule, wrapped};
 use crate::model::units::format_seconds;
 use crate::provision::{ApplyOutcome, Phase, ProvisionSession};
-use crate::report::{check_lines, short_description};
+use crate::report::check_lines;
 use crate::text::{Line, Tone, padded};
 use crate::wizard::{PartState, Wizard};
 
@@ -72,7 +72,7 @@ impl Wizard {
                 rows.push(Line::of(Tone::Dim, padded(name, name_width) + idle));
                 continue;
             };
-            let description = short_description(spec, current.step);
+            let description = current.step.work.as_str();
             let took = format_seconds(self.now.since(current.since).as_secs());
             let time = format!("  {took} (usually {})", format_seconds(apply.expected(current.step).as_secs().max(1)));
             let description = padded(description, self.width().saturating_sub(name_width + time.len()));

@@ -15,13 +15,13 @@ impl Wizard {
         let version = match &draft.drbd {
             _ if self.state_of(WizardPage::Storage) == PartState::Pending => "",
             Some(drbd) => &drbd.version,
-            None => self.machine(0).map(|machine| machine.drbd.module.as_str()).unwrap_or_default(),
+            None => self.machine(0).map_or_default(|machine| machine.drbd.module.as_str()),
         };
         ClusterPicture {
             nodes: draft.nodes.iter().enumerate().map(|(index, node)| self.planned_node(index, node)).collect(),
             links: vec![self.state_of(WizardPage::Network); 1 + usize::from(has_second_link)],
             service: self.service_parts(),
-            volume: draft.volumes.first().map(|volume| volume.name.clone()).unwrap_or_default(),
+            volume: draft.volumes.first().map_or_default(|volume| volume.name.clone()),
             mount: format!("{} on {}", Field::Filesystem.get(draft), Field::Mount.get(draft)),
             replication: self.state_of(WizardPage::Storage).with(format!("DRBD {version}").trim_end()),
         }

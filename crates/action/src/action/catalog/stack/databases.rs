@@ -157,11 +157,11 @@ impl<'a> StartingDatabase<'a> {
             && let Some(path) = &copies.marks.lock_file
         {
             let description = format!("remove the lock of the newest copy of {} on {source}", self.name);
-            draft.run_on(source, description, Argv::new("env").args(["rm", "-f", "--", path]));
+            draft.run_on_named(source, description, Argv::new("env").args(["rm", "-f", "--", path]));
         }
     }
 
-    /// Keeps the agent from choosing another copy: a standby that starts faster, or a primary that has left the cluster in a
+    /// Keeps the agent from choosing another copy: a replica that starts faster, or a primary that has left the cluster in a
     /// switchover, with its score. The agent sets both values again once that copy follows.
     pub(super) fn hold_others_back(&self, draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, prospect: Prospect<'_>) {
         let Some((StoredCopies { marks, name, .. }, source)) = self.promoted_source(lineup, prospect) else { return };

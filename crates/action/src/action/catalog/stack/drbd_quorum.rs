@@ -67,7 +67,7 @@ impl<'a> StartingVolume<'a> {
 
     pub(super) fn suspend_quorum(&self, draft: &mut PlanDraft<'_>, node: &NodeName) {
         if let Some(path) = self.editable_path(node) {
-            draft.run_on(node, format!("turn DRBD's quorum of {} off on {node}", self.name), turn_off(path));
+            draft.run_on_named(node, format!("turn DRBD's quorum of {} off on {node}", self.name), turn_off(path));
         }
     }
 

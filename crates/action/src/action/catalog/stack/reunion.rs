@@ -28,7 +28,7 @@ fn is_former_survivor(volume: &StartingVolume<'_>, node: &NodeName) -> bool {
 
 fn restore_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<'_>, node: &NodeName) {
     if let Some(argv) = volume.quorum_restoration(node, lineup.cib().version.raised_at().is_some()) {
-        draft.run_on(node, format!("turn DRBD's quorum of {} on again on {node}", volume.name), argv);
+        draft.run_on_named(node, format!("turn DRBD's quorum of {} on again on {node}", volume.name), argv);
     }
 }
 
@@ -90,7 +90,7 @@ fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &Starti
         for node in suspended {
             restore_quorum(draft, lineup, volume, node);
             if volume.running.contains(node) {
-                draft.run_on(node, format!("put the file of {name} in force on {node}"), adjust(name));
+                draft.run_on_named(node, format!("put the file of {name} in force on {node}"), adjust(name));
             }
         }
         draft.run_on(lineup.leader.node, volume.constraint_description(), volume.remove_constraint());
@@ -103,6 +103,9 @@ fn end_on_volume(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &Starti
             .collect();
         let description = format!("allow the promotion of {} on {}", volume.managed.clone, list(&allowed));
         draft.run_on(lineup.leader.node, description, volume.allow_only(&allowed));
+        if let [only] = &allowed[..] {
+            draft.name_node(only);
+        }
     }
     draft.guard_from(first, &Expect::Stack(in_sync));
     if missing.is_empty() {
@@ -122,7 +125,7 @@ fn reconnect(draft: &mut PlanDraft<'_>, volume: &StartingVolume<'_>, nodes: &[&N
     let Some(replica) = draft.situation.replica(name) else { return };
     for node in nodes.iter().filter(|node| volume.hosts.get(**node).is_some_and(|member| member.drbd(name).is_some())) {
         if replica.ends(node).any(|end| end.tie.is_standalone() && nodes.contains(&end.peer)) {
-            draft.run_on(node, format!("connect {name} on {node} again"), adjust(name));
+            draft.run_on_named(node, format!("connect {name} on {node} again"), adjust(name));
         }
     }
 }

@@ -38,6 +38,19 @@ impl PlanDraft<'_> {
         });
     }
 
+    /// Notes that the description of the last step names this node.
+    pub(in crate::action::catalog) fn name_node(&mut self, node: &NodeName) {
+        if let Some(step) = self.steps.last_mut() {
+            step.named_node = Some(node.clone());
+        }
+    }
+
+    /// Adds a step whose description ends with its node.
+    pub(super) fn ensure_on(&mut self, node: &NodeName, work: &str, argv: Argv, effect: Expect) {
+        self.ensure(Some(node), format!("{work} on {node}"), argv, effect);
+        self.name_node(node);
+    }
+
     /// Lets the steps from this one on run only while a state holds.
     pub(super) fn guard_from(&mut self, first: usize, state: &Expect) {
         for step in self.steps.iter_mut().skip(first) {
@@ -77,7 +90,7 @@ impl PlanDraft<'_> {
             Daemon::Pacemaker => StackState::Pacemaker(node.clone(), on),
             Daemon::Corosync => StackState::Corosync(node.clone(), on),
         };
-        self.ensure(Some(node), format!("{verb} {} on {node}", daemon.name()), argv, Expect::Stack(effect));
+        self.ensure_on(node, &format!("{verb} {}", daemon.name()), argv, Expect::Stack(effect));
     }
 
     /// Starts or stops a daemon, unless it is known to be in that state.
@@ -90,6 +103,12 @@ impl PlanDraft<'_> {
     /// Adds a step whose effect only its exit code shows.
     pub(super) fn run_on(&mut self, node: &NodeName, description: impl Into<String>, argv: Argv) {
         self.ensure(Some(node), description, argv, Expect::Stack(StackState::Unobserved));
+    }
+
+    /// The same for a description that names the node.
+    pub(super) fn run_on_named(&mut self, node: &NodeName, description: String, argv: Argv) {
+        self.run_on(node, description, argv);
+        self.name_node(node);
     }
 
     pub(super) fn add_stop_step(&mut self, step: StopStep) {

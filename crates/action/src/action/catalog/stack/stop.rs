@@ -184,7 +184,7 @@ fn stop_services(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: Resy
     let situation = draft.situation;
     require_order(draft);
     let cib = members.running_cib();
-    let marks = cib.map(|cib| cib.stop).unwrap_or_default();
+    let marks = cib.map_or_default(|cib| cib.stop);
     warn_of_tickets(draft, cib);
     // A node that rejoins with the newer CIB passes it on.
     let is_minority = situation.has_quorum() == Some(false) && members.connected.len() < members.names.len();

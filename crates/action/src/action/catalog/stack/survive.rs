@@ -389,7 +389,7 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
             if is_started {
                 draft.wait_long_for(StackState::RunsOn(volume.managed.primitive.clone(), node.clone()));
             }
-            draft.run_on(node, format!("bring {name} up on {node} as its file says"), adjust(name));
+            draft.run_on_named(node, format!("bring {name} up on {node} as its file says"), adjust(name));
         }
     }
     if is_held {
@@ -408,13 +408,14 @@ fn force(draft: &mut PlanDraft<'_>, volume: &StartingVolume<'_>, node: &NodeName
     // DRBD 9 does not resync an Outdated peer that is connected while the copy is forced.
     let has_peer = volume.running.iter().any(|other| *other != node && volume.copies.contains_key(other));
     if has_peer {
-        draft.run_on(node, format!("disconnect {name} on {node}"), native::drbd(DrbdTask::Disconnect, name));
+        draft.run_on_named(node, format!("disconnect {name} on {node}"), native::drbd(DrbdTask::Disconnect, name));
     }
     let primary = Expect::DrbdRole(name.clone(), node.clone(), DrbdRole::Primary);
     let description = format!("declare the copy of {name} on {node} the newest");
     draft.ensure(Some(node), description, native::drbd(DrbdTask::FirstSync, name), primary);
+    draft.name_node(node);
     demote(draft, name, node);
     if has_peer {
-        draft.run_on(node, format!("connect {name} on {node} again"), adjust(name));
+        draft.run_on_named(node, format!("connect {name} on {node} again"), adjust(name));
     }
 }

@@ -339,7 +339,7 @@ impl<'a> StartingVolume<'a> {
             let is_connected = self.newest.iter().any(|newest| self.are_connected(draft.situation, newest, node));
             if copy.has_disk(&DiskState::Consistent) && !is_connected && DrbdName::other_meaning(name).is_none() {
                 let argv = Argv::new("drbdadm").args(["outdate", name.as_str()]);
-                draft.run_on(node, format!("mark the older copy of {name} on {node} as Outdated"), argv);
+                draft.run_on_named(node, format!("mark the older copy of {name} on {node} as Outdated"), argv);
             }
         }
         if let Some(argv) = self.constraint_change().filter(|_| self.decision != Decision::Take) {

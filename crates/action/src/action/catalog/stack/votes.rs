@@ -79,9 +79,14 @@ pub(super) fn restore_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     for (node, member) in lineup.nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) == Some(true)) {
         if let Some(votes) = member.stored.votes.qdevice.filter(|_| is_due || lacks_qdevice(*member)) {
             if has_survived {
-                draft.run_on(node, format!("count the qdevice again on {node}"), set_qdevice_votes(votes));
+                draft.ensure_on(
+                    node,
+                    "count the qdevice again",
+                    set_qdevice_votes(votes),
+                    Expect::Stack(StackState::Unobserved),
+                );
             }
-            draft.run_on(node, format!("start the qdevice on {node}"), qdevice_unit("start"));
+            draft.run_on_named(node, format!("start the qdevice on {node}"), qdevice_unit("start"));
         }
     }
     draft.guard_from(first, &lineup.membership());
@@ -147,7 +152,7 @@ pub(super) fn gain_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     }
     for (node, member) in lineup.nodes.iter().filter(|_| votes.qdevice.is_some()) {
         if is_missing || member.runs(Daemon::Corosync) != Some(true) {
-            draft.run_on(node, format!("start the qdevice on {node}"), qdevice_unit("start"));
+            draft.run_on_named(node, format!("start the qdevice on {node}"), qdevice_unit("start"));
         }
     }
     if is_missing && votes.tie != TieRule::BothHalves && lineup.nodes.len() <= votes.expected(lineup.size()) / 2 {
@@ -179,10 +184,13 @@ fn go_without_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
         draft.pause("for the vote of the qdevice", QDEVICE_DELAY);
     }
     for node in lineup.nodes.keys() {
-        let description = format!("if there is no quorum yet: stop the qdevice on {node}");
-        draft.ensure(Some(node), description, qdevice_unit("stop"), ENOUGH_VOTES);
-        let description = format!("if there is no quorum yet: stop counting the qdevice on {node}");
-        draft.ensure(Some(node), description, set_qdevice_votes(0), ENOUGH_VOTES);
+        draft.ensure_on(node, "if there is no quorum yet: stop the qdevice", qdevice_unit("stop"), ENOUGH_VOTES);
+        draft.ensure_on(
+            node,
+            "if there is no quorum yet: stop counting the qdevice",
+            set_qdevice_votes(0),
+            ENOUGH_VOTES,
+        );
     }
     let description = format!("if there is no quorum yet: expect only the votes of {}", lineup.names());
     draft.ensure(Some(lineup.leader.node), description, expect_votes(lineup.nodes.len()), ENOUGH_VOTES);

@@ -66,7 +66,7 @@ impl<'s> ConstraintForm<'_, 's> {
 
     /// The attributes that have no field keep their values.
     fn kept(&self, asked: &[&str]) -> Vec<String> {
-        self.present.map(|present| options(present, asked)).unwrap_or_default()
+        self.present.map_or_default(|present| options(present, asked))
     }
 
     fn ask_resource(&mut self, question: FormQuestion) -> String {
@@ -127,7 +127,7 @@ impl<'s> ConstraintForm<'_, 's> {
             self.sheet.ask(question.value(rule.map_or("name", |_| "rule")).switch(&["name", "rule"])) == "rule";
         let question = if has_rule {
             FormQuestion::new("rule", "As in pcs: not_defined pingd or pingd lt 1; site eq west; date-spec hours=9-16.")
-                .value(&rule.map(condition).unwrap_or_default())
+                .value(&rule.map_or_default(condition))
         } else {
             FormQuestion::new("node", "The node that gets the score.")
                 .value(self.attribute("node").unwrap_or(""))
@@ -234,7 +234,7 @@ fn options(element: CibElement<'_>, asked: &[&str]) -> Vec<String> {
 
 pub(super) fn level(present: Option<CibElement<'_>>, sheet: &mut FormSheet<'_>) {
     let question = FormQuestion::new("node", "The node to fence. For several: regexp%PATTERN or attrib%NAME=VALUE.");
-    let question = question.required().value(&present.map(level_target).unwrap_or_default());
+    let question = question.required().value(&present.map_or_default(level_target));
     let target = sheet.ask(question.search(sheet.node_choices()));
     let question = FormQuestion::new("level", "From 1 to 9. A level is tried after all lower ones have failed.");
     let index = sheet.ask(question.required().value(present.map_or("1", |level| level.get("index"))));
@@ -243,7 +243,7 @@ pub(super) fn level(present: Option<CibElement<'_>>, sheet: &mut FormSheet<'_>) 
     let devices =
         sheet.ask(question.value(present.map_or("", |level| level.get("devices"))).choices(FieldInput::Text, known));
     if sheet.has_changes() {
-        sheet.write_changes(&[], present.map(level_deletion).unwrap_or_default());
+        sheet.write_changes(&[], present.map_or_default(level_deletion));
         sheet.write(&["stonith", "level", "add", &index, &target, &devices.replace(", ", ",")], Vec::new());
     }
 }

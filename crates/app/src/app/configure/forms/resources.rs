@@ -65,7 +65,7 @@ fn ask_position(group: &str, sheet: &mut FormSheet<'_>) -> Vec<String> {
     }
     let question = FormQuestion::new("before", "The member that starts next. It and all later members restart.");
     let next = sheet.ask_change(question.placeholder("at the end").search(members));
-    next.map(|next| vec!["--before".to_owned(), next]).unwrap_or_default()
+    next.map_or_default(|next| vec!["--before".to_owned(), next])
 }
 
 pub(super) fn create(agent: &str, group: &str, sheet: &mut FormSheet<'_>) {
@@ -137,7 +137,7 @@ fn update_primitive(entry: &ConfigEntry, agent: &str, sheet: &mut FormSheet<'_>)
             update_times(&entry.key.id, operation, sheet);
         }
     }
-    let present = sheet.element(&entry.key.id).map(CibElement::operations).unwrap_or_default();
+    let present = sheet.element(&entry.key.id).map_or_default(CibElement::operations);
     let timeouts = ask_new_timeouts(&present, "default", sheet);
     sheet.write_changes(&["resource", "update", &entry.key.id], timeouts);
     if entry.key.kind == ConfigKind::Primitive
@@ -282,11 +282,11 @@ fn new_operation(resource: &str, sheet: &mut FormSheet<'_>) {
     let resource = sheet.ask(question.required().search(choices).preselect(resource));
     let agent = sheet.listing.resource(&resource).and_then(|entry| entry.agent.as_ref());
     let metadata = agent.and_then(|agent| sheet.metadata(AgentQuestion::Metadata(agent.to_string())));
-    let advised = metadata.map(|metadata| metadata.actions.as_slice()).unwrap_or_default();
+    let advised = metadata.map_or_default(|metadata| metadata.actions.as_slice());
     let mut names: Vec<&str> = advised.iter().map(|action| action.name.as_str()).collect();
     names.retain(|name| !matches!(*name, "meta-data" | "metadata" | "validate-all" | "status"));
     names.dedup();
-    let present = sheet.element(&resource).map(CibElement::operations).unwrap_or_default();
+    let present = sheet.element(&resource).map_or_default(CibElement::operations);
     let missing =
         ["monitor", "start", "stop"].into_iter().find(|name| present.iter().all(|own| own.get("name") != *name));
     let name = sheet.ask(

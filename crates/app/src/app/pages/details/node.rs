@@ -96,7 +96,7 @@ fn identity(row: &NodeRow, view: Option<&View>, page: &mut PageBuilder) {
         page.field("kind", Line::plain(kind));
         page.field("feature set", Line::plain(or_unknown(member.feature_set.as_ref())));
     }
-    let versions = view.map(|view| view.versions.as_slice()).unwrap_or_default();
+    let versions = view.map_or_default(|view| view.versions.as_slice());
     let text = units::joined(versions.iter().map(|(tool, version)| format!("{tool} {version}")), ", ");
     page.field("versions", Line::plain(if text.is_empty() { "unknown".to_owned() } else { text }));
 }

@@ -206,7 +206,7 @@ impl Session {
 
     /// The secret that is being typed, as stars.
     pub(crate) fn masked_secret(&self) -> LineEdit {
-        self.current_edit().map(|edit| edit.typed_secret.masked()).unwrap_or_default()
+        self.current_edit().map_or_default(|edit| edit.typed_secret.masked())
     }
 
     /// Takes what was read for a change. The answer for a change that was cancelled meanwhile is dropped.

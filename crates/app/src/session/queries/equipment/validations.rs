@@ -6,7 +6,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use crate::edit::validation::{Validation, ValidationResult};
-use crate::model::cluster::equipment::{Lack, StandbyComparison};
+use crate::model::cluster::equipment::{Lack, SpareComparison};
 use crate::model::tools::known_agents::AgentJob;
 use crate::model::{Cluster, NextPlace, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
 use crate::observe::setup::EquipmentReports;
@@ -19,14 +19,14 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Default)]
 pub(super) struct Validations {
-    all: Vec<StandbyValidation>,
+    all: Vec<SpareValidation>,
 }
 
 #[derive(Debug)]
-struct StandbyValidation {
+struct SpareValidation {
     service: ResourceId,
     active: NodeName,
-    standby: NodeName,
+    spare: NodeName,
     validation: Validation,
     /// Whether a failure proves that the start would fail. The agent may only miss root's rights, or a volume or an
     /// address that is still elsewhere.
@@ -46,15 +46,15 @@ impl Validations {
         let index = ResourceIndex::of(cluster);
         for (active, service, takeover) in cluster.readiness().failovers.answers() {
             let Takeover::On(NextPlace { nodes, .. }) = takeover else { continue };
-            let Some(standby) = nodes.first() else { continue };
-            let is_by_root = matches!(reports.get(standby), Some(Ok(report)) if report.is_by_root);
+            let Some(spare) = nodes.first() else { continue };
+            let is_by_root = matches!(reports.get(spare), Some(Ok(report)) if report.is_by_root);
             let is_conclusive = is_by_root && !has_volume(cluster, active);
             let primitives = resources.find(service).into_iter().flat_map(|service| service.all("primitive"));
             let validations = primitives.filter_map(|primitive| Validation::of_configured(primitive).ok());
-            self.all.extend(validations.map(|validation| StandbyValidation {
+            self.all.extend(validations.map(|validation| SpareValidation {
                 service: service.clone(),
                 active: active.clone(),
-                standby: standby.clone(),
+                spare: spare.clone(),
                 is_conclusive: is_conclusive && !starts_after_address(&index, validation.resource()),
                 validation,
                 run: None,
@@ -91,13 +91,12 @@ impl Validations {
         true
     }
 
-    pub(super) fn add_to(&self, comparisons: &mut Vec<StandbyComparison>) {
+    pub(super) fn add_to(&self, comparisons: &mut Vec<SpareComparison>) {
         for one in self.all.iter().filter(|one| one.result != Some(ValidationResult::Valid)) {
-            let known =
-                comparisons.iter().position(|known| known.service == one.service && known.standby == one.standby);
+            let known = comparisons.iter().position(|known| known.service == one.service && known.spare == one.spare);
             let mut comparison = match known {
                 Some(index) => comparisons.swap_remove(index),
-                None => StandbyComparison::new(&one.service, &one.active, &one.standby),
+                None => SpareComparison::new(&one.service, &one.active, &one.spare),
             };
             one.add_to(&mut comparison);
             comparisons.push(comparison);
@@ -105,11 +104,11 @@ impl Validations {
     }
 }
 
-impl StandbyValidation {
+impl SpareValidation {
     /// `None`: it is complete.
     fn next_node(&self) -> Option<&NodeName> {
         match (&self.result, &self.result_on_active) {
-            (None, _) => Some(&self.standby),
+            (None, _) => Some(&self.spare),
             (Some(ValidationResult::Invalid(_)), None) => Some(&self.active),
             _ => None,
         }
@@ -121,7 +120,7 @@ impl StandbyValidation {
         *slot = Some(result);
     }
 
-    fn add_to(&self, comparison: &mut StandbyComparison) {
+    fn add_to(&self, comparison: &mut SpareComparison) {
         // The service runs in spite of that failure.
         if self.result.is_some() && self.result == self.result_on_active {
             return;
@@ -137,7 +136,7 @@ impl StandbyValidation {
                 comparison.differences.insert(format!("validate-all of {resource} fails: {reason}").into());
             }
             Some(ValidationResult::NotChecked(why)) => {
-                comparison.omissions.insert(format!("{resource} not validated on {}: {why}", self.standby).into());
+                comparison.omissions.insert(format!("{resource} not validated on {}: {why}", self.spare).into());
             }
             None => {
                 comparison.omissions.insert(format!("{resource} not validated: no answer in time").into());

@@ -9,58 +9,11 @@ use crate::model::state::ClusterState;
 use crate::model::tools::copies::CopyState;
 use crate::model::values::claim::ClaimCondition::{Copies, Failover, Findings, Services, Status};
 use crate::model::values::claim::ClaimStanding::{Accepted, Doubted, NotChecked, Refuted, Shown, Unknown, Withheld};
-use crate::model::values::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
+use crate::model::values::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding, Verdict};
 use crate::model::values::phrases::NOT_CHECKED;
-use crate::model::values::state_macros::states;
 use crate::model::values::units::{count, joined};
 
-states! {
-    /// The state of the cluster in one word.
-    Verdict {
-        /// No problem found.
-        Healthy = "HEALTHY",
-        /// A problem that has not stopped a service yet.
-        Degraded = "DEGRADED",
-        /// A service is down, or data is at risk.
-        Critical = "CRITICAL",
-        /// Not enough data.
-        Unknown = "UNKNOWN",
-    }
-}
-
-impl Verdict {
-    /// Its place in a list that begins with the worst.
-    pub fn rank(self) -> u8 {
-        match self {
-            Self::Critical => 0,
-            Self::Unknown => 1,
-            Self::Degraded => 2,
-            Self::Healthy => 3,
-        }
-    }
-
-    pub fn standing(self) -> ClaimStanding {
-        match self {
-            Self::Healthy => Shown,
-            Self::Degraded => Doubted,
-            Self::Critical => Refuted,
-            Self::Unknown => Unknown,
-        }
-    }
-}
-
 const OUT_OF_SYNC: &str = "a DRBD copy is not connected, or not UpToDate";
-
-impl Claim {
-    fn verdict(&self) -> Verdict {
-        match self.standing() {
-            Shown | Accepted | NotChecked | Withheld => Verdict::Healthy,
-            ClaimStanding::Flawed | Doubted => Verdict::Degraded,
-            Unknown => Verdict::Unknown,
-            Refuted => Verdict::Critical,
-        }
-    }
-}
 
 impl Severity {
     fn standing(self) -> ClaimStanding {

@@ -69,7 +69,7 @@ impl InstanceMoves {
 }
 
 impl CopySet {
-    /// The moves if nodes are lost, and the best standby follows a primary.
+    /// The moves if nodes are lost, and the best replica follows a primary.
     pub fn loss_of(&self, nodes: &[NodeName]) -> InstanceMoves {
         let mut moves = InstanceMoves::default();
         for copy in self.running() {
@@ -117,11 +117,11 @@ impl CopySet {
         if let Some(change) = self.change_of_primary(moves) {
             Some(change)
         } else if !moves.lost.is_empty() {
-            Some(InstanceChange::StandbyLoss)
+            Some(InstanceChange::ReplicaLoss)
         } else if !moves.left.is_empty() {
-            Some(InstanceChange::StandbyStop)
+            Some(InstanceChange::ReplicaStop)
         } else {
-            (!moves.started.is_empty()).then_some(InstanceChange::StandbyStart)
+            (!moves.started.is_empty()).then_some(InstanceChange::ReplicaStart)
         }
     }
 
@@ -134,8 +134,8 @@ impl CopySet {
         };
         if self.primary().is_none() {
             let is_alone = !moves.promoted.is_empty() && moves.running.len() == 1 && self.copies.len() > 1;
-            let can_wait = is_alone && matches!(self.profile.commits, CommitRule::Standbys { .. });
-            return not_checked("they can need a standby, and none would run").filter(|_| can_wait);
+            let can_wait = is_alone && matches!(self.profile.commits, CommitRule::Replicas { .. });
+            return not_checked("they can need a replica, and none would run").filter(|_| can_wait);
         }
         // The setting of the next primary can differ.
         let of_successor = moves.promoted.first().and_then(|node| self.copy(node)?.needed);
@@ -144,22 +144,22 @@ impl CopySet {
             return None;
         }
         let members = self.needed.unwrap_or_default().max(self.running().count());
-        let standbys = self.standbys_left(moves);
+        let replicas = self.replicas_left(moves);
         match (self.profile.commits, of_successor.or(self.needed)) {
-            (CommitRule::Standbys { .. }, None) => {
-                return not_checked("its primary has not reported how many standbys they need");
+            (CommitRule::Replicas { .. }, None) => {
+                return not_checked("its primary has not reported how many replicas they need");
             }
-            (CommitRule::Standbys { setting }, Some(needed)) if standbys.len() < needed => {
-                let shortage = crate::model::tools::copies::shortage(needed, standbys.len());
+            (CommitRule::Replicas { setting }, Some(needed)) if replicas.len() < needed => {
+                let shortage = crate::model::tools::copies::shortage(needed, replicas.len());
                 let hang =
                     DataEffect::new(DataEffectKind::Hang, format!("the commits of {name} would hang: {shortage}"));
                 return Some(
-                    hang.help(Fix::advice(format!("add a standby, or lower {setting} on all nodes for that time"))),
+                    hang.help(Fix::advice(format!("add a replica, or lower {setting} on all nodes for that time"))),
                 );
             }
-            (CommitRule::Standbys { .. }, Some(needed)) => {
-                if standbys.iter().filter(|copy| copy.state != CopyState::NotChecked).count() < needed {
-                    return not_checked("they would need a standby that has not answered");
+            (CommitRule::Replicas { .. }, Some(needed)) => {
+                if replicas.iter().filter(|copy| copy.state != CopyState::NotChecked).count() < needed {
+                    return not_checked("they would need a replica that has not answered");
                 }
                 if let Some(copy) = self.lagging_substitute(moves) {
                     return not_checked(&format!("they can then wait for {}, which is behind", copy.node));
@@ -232,15 +232,15 @@ impl CopySet {
         (self.stall.is_none() && !nodes.is_empty()).then(|| format!("{} takes no writes without {nodes}", self.name))
     }
 
-    /// A standby that is behind, and whose priority can give it the place of a synchronous one that leaves.
+    /// A replica that is behind, and whose priority can give it the place of a synchronous one that leaves.
     fn lagging_substitute(&self, moves: &InstanceMoves) -> Option<&DataCopy> {
         let stays = |copy: &DataCopy| moves.running.contains(&copy.node) && !moves.promoted.contains(&copy.node);
         self.running().find(|copy| copy.commit_wait == Some(CommitWait::Yes) && !stays(copy))?;
         self.running().find(|copy| copy.commit_wait == Some(CommitWait::Perhaps) && copy.state.is_bad() && stays(copy))
     }
 
-    /// The standbys that can confirm a commit in the end. Redis counts each one that follows.
-    fn standbys_left(&self, moves: &InstanceMoves) -> Vec<&DataCopy> {
+    /// The replicas that can confirm a commit in the end. Redis counts each one that follows.
+    fn replicas_left(&self, moves: &InstanceMoves) -> Vec<&DataCopy> {
         let is_named = |copy: &DataCopy| matches!(copy.commit_wait, Some(CommitWait::Yes | CommitWait::Perhaps));
         let counts_all = !self.copies.iter().any(is_named);
         let left = self.running().filter(|copy| moves.running.contains(&copy.node));
@@ -254,7 +254,7 @@ impl CopySet {
 }
 
 impl Cluster {
-    /// Empty: no instance changes, or the change is safe. The state of a standby that is promoted is not judged here.
+    /// Empty: no instance changes, or the change is safe. The state of a replica that is promoted is not judged here.
     pub fn data_effects(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<DataEffect> {
         let Some(change) = set.change(moves) else { return Vec::new() };
         let mut effects = Vec::from_iter(self.effect_on_primary(set, change));
@@ -284,13 +284,13 @@ impl Cluster {
         }
         let text =
             format!("afterwards, {name} must be {} on {old} before it starts there", published.need_after_loss()?);
-        let standby = set.running().find(|copy| copy.node != *old);
-        let fix = match (change, standby) {
+        let replica = set.running().find(|copy| copy.node != *old);
+        let fix = match (change, replica) {
             (InstanceChange::Failover | InstanceChange::PrimaryLoss, _) => {
                 return Some(DataEffect::new(DataEffectKind::Repair, text));
             }
-            (InstanceChange::Restart | InstanceChange::Stop, Some(standby)) => {
-                fix!["to avoid that, stop each standby first: ", own!["node", "standby", standby.node]]
+            (InstanceChange::Restart | InstanceChange::Stop, Some(replica)) => {
+                fix!["to avoid that, stop each replica first: ", own!["node", "standby", replica.node]]
             }
             _ => fix![shell!["status"], " then shows the steps"],
         };
@@ -324,10 +324,10 @@ impl Cluster {
         {
             let is_source = |copy: &DataCopy| match copy.role {
                 CopyRole::Primary => true,
-                CopyRole::Standby => set.profile.election != Election::ByStart,
+                CopyRole::Replica => set.profile.election != Election::ByStart,
                 CopyRole::Stopped => false,
             };
-            let has_followed = set.copy(new).is_some_and(|copy| copy.role == CopyRole::Standby)
+            let has_followed = set.copy(new).is_some_and(|copy| copy.role == CopyRole::Replica)
                 && set.copy(newest).is_some_and(is_source);
             let text = format!("{name} is promoted on {new}, whose copy can lack the last writes of {newest}");
             let effect = DataEffect::new(DataEffectKind::StaleCopy, text);

@@ -153,7 +153,7 @@ impl<'a> PublishedCopy<'a> {
         steps.iter().map(step).collect()
     }
 
-    /// The work that makes an old primary a standby.
+    /// The work that makes an old primary a replica.
     pub(crate) fn repair_steps(self) -> Vec<Fix> {
         let Some(repair) = self.set.profile.repair else { return Vec::new() };
         let is_last = self.set.last_primary.as_ref() == Some(self.node) && !repair.last_steps.is_empty();

@@ -131,7 +131,7 @@ impl Cluster {
     }
 
     fn completed(&self, set: &CopySet, mut copy: DataCopy, answers: Option<&DatabaseAnswers>) -> DataCopy {
-        if copy.role == CopyRole::Standby {
+        if copy.role == CopyRole::Replica {
             copy.awaits_election = self.published(set, &copy.node).shows(set.profile.late_score);
             copy.veto = self.veto(&set.name, &copy.node).filter(|_| !copy.awaits_election);
         }
@@ -157,7 +157,7 @@ impl Cluster {
         let published = self.published(set, &node).read(copy);
         match (answers, set.primary()) {
             (Some(answers), _) if is_stopped => answers.complete_stopped(published),
-            (Some(answers), Some(primary)) if !is_shared => answers.complete_standby(published, &primary.node),
+            (Some(answers), Some(primary)) if !is_shared => answers.complete_replica(published, &primary.node),
             _ => published,
         }
     }
@@ -174,7 +174,7 @@ impl Cluster {
 fn running_copy(part: &Primitive, node: &NodeName) -> DataCopy {
     let is_primary = matches!(part.role, Role::Promoted | Role::Demoting);
     let copy =
-        DataCopy::new(node, if is_primary { CopyRole::Primary } else { CopyRole::Standby }, CopyState::NotChecked);
+        DataCopy::new(node, if is_primary { CopyRole::Primary } else { CopyRole::Replica }, CopyState::NotChecked);
     match &part.role {
         _ if part.has_failed() => {
             DataCopy { has_failed: true, ..copy.because(CopyState::NotChecked, "its instance has failed") }
@@ -189,7 +189,7 @@ fn of_drbd(replica: &ReplicaSet) -> CopySet {
     let copy_on = |node: &NodeName| {
         let role = match replica.roles.get(node) {
             Some(DrbdRole::Primary) => CopyRole::Primary,
-            Some(DrbdRole::Secondary) => CopyRole::Standby,
+            Some(DrbdRole::Secondary) => CopyRole::Replica,
             _ => CopyRole::Stopped,
         };
         let resync = replica.resyncs().find(|resync| resync.target == *node);

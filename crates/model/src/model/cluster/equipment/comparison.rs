@@ -18,11 +18,11 @@ use crate::model::values::units::list;
 
 /// How a node differs from the one that runs a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct StandbyComparison {
+pub struct SpareComparison {
     /// The top-level resource.
     pub service: ResourceId,
     pub(crate) active: NodeName,
-    pub standby: NodeName,
+    pub spare: NodeName,
     pub lacks: BTreeSet<Lack>,
     /// A primitive that would also fail to stop for one of these.
     pub unstoppable: Option<ResourceId>,
@@ -84,12 +84,12 @@ pub enum Lack {
 struct Comparer<'a> {
     needs: &'a ServiceNeeds,
     active: &'a Equipment,
-    standby: &'a Equipment,
-    result: &'a mut StandbyComparison,
+    spare: &'a Equipment,
+    result: &'a mut SpareComparison,
 }
 
 /// The comparisons that have something to report, for each service that runs on one node.
-pub fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<'_>) -> Vec<StandbyComparison> {
+pub fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<'_>) -> Vec<SpareComparison> {
     let machines = status.members.iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
     let nodes: Vec<_> = machines
         .filter(|member| member.state().is_up() || all.contains_key(&member.name))
@@ -99,10 +99,10 @@ pub fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<
     for service in &status.resources {
         let Some(active) = service.only_node() else { continue };
         // An instance that runs on a node already has all that it needs.
-        for standby in nodes.iter().filter(|node| !service.primitives().any(|part| part.on.contains(node))) {
-            let mut result = StandbyComparison::new(service.id(), active, standby);
-            match [active, *standby].map(|node| equipment_of(node, all)) {
-                [Ok(active), Ok(standby)] => Comparer { needs, active, standby, result: &mut result }.service(service),
+        for spare in nodes.iter().filter(|node| !service.primitives().any(|part| part.on.contains(node))) {
+            let mut result = SpareComparison::new(service.id(), active, spare);
+            match [active, *spare].map(|node| equipment_of(node, all)) {
+                [Ok(active), Ok(spare)] => Comparer { needs, active, spare, result: &mut result }.service(service),
                 [Err(why), _] | [_, Err(why)] => result.omissions.extend([why]),
             }
             if !(result.lacks.is_empty() && result.differences.is_empty() && result.omissions.is_empty()) {
@@ -113,11 +113,11 @@ pub fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<
     comparisons
 }
 
-impl StandbyComparison {
+impl SpareComparison {
     /// Compares what one resource needs, wherever it runs.
-    pub(super) fn add_resource(&mut self, needs: &ServiceNeeds, [active, standby]: [&Equipment; 2]) {
+    pub(super) fn add_resource(&mut self, needs: &ServiceNeeds, [active, spare]: [&Equipment; 2]) {
         let id = self.service.clone();
-        Comparer { needs, active, standby, result: self }.resource(&id);
+        Comparer { needs, active, spare, result: self }.resource(&id);
     }
 }
 
@@ -166,12 +166,12 @@ impl Comparer<'_> {
     }
 
     fn resource(&mut self, id: &ResourceId) {
-        let (active, standby) = (self.active, self.standby);
+        let (active, spare) = (self.active, self.spare);
         let mut all: Vec<&AssetNeed> = self.needs.by_resource.get(id).into_iter().flatten().collect();
-        // The files on the standby decide what they include there.
+        // The files on the spare decide what they include there.
         let mut next = 0;
         while let Some(file) = all.get(next).map(|need| &need.asset) {
-            let included = standby.unit_needs.get(&file.name).filter(|_| file.kind == AssetKind::File);
+            let included = spare.unit_needs.get(&file.name).filter(|_| file.kind == AssetKind::File);
             for need in included.into_iter().flatten().filter(|need| !self.needs.is_transient(&need.asset.name)) {
                 all.extend((!all.contains(&need)).then_some(need));
             }
@@ -181,7 +181,7 @@ impl Comparer<'_> {
         for need in needs.clone() {
             self.need(need);
         }
-        let of_units = needs.clone().filter_map(|unit| standby.unit_needs.get(&unit.asset.name)).flatten();
+        let of_units = needs.clone().filter_map(|unit| spare.unit_needs.get(&unit.asset.name)).flatten();
         let users: Vec<&Text> = needs
             .clone()
             .chain(of_units)
@@ -194,16 +194,15 @@ impl Comparer<'_> {
         paths.retain(|asset| active.state(asset) == Some(AssetState::Present) && !self.comes_with_service(&asset.name));
         for path in paths.iter().map(|asset| &asset.name) {
             let may_read = |node: &Equipment, user: &Text| node.may_read.get(user)?.get(path).copied();
-            for user in users
-                .iter()
-                .filter(|user| may_read(standby, user) == Some(false) && may_read(active, user) == Some(true))
+            for user in
+                users.iter().filter(|user| may_read(spare, user) == Some(false) && may_read(active, user) == Some(true))
             {
                 self.result.lacks.insert(Lack::Unreadable { path: path.clone(), user: (*user).clone() });
             }
         }
         // A file system that is only read can be full on all nodes.
         let is_full =
-            |path: &&Text| standby.has_room.get(*path) == Some(&false) && active.has_room.get(*path) == Some(&true);
+            |path: &&Text| spare.has_room.get(*path) == Some(&false) && active.has_room.get(*path) == Some(&true);
         let full = paths.iter().map(|asset| &asset.name).filter(is_full).min_by_key(|path| path.len());
         self.result.lacks.extend(full.cloned().map(Lack::Room));
     }
@@ -211,7 +210,7 @@ impl Comparer<'_> {
     /// The same program can be a second instance, which both nodes have. systemd hands its socket over.
     fn ports(&mut self, agent: &str) {
         for own in self.active.tables.listeners_of(agent) {
-            for other in self.standby.tables.listeners.iter().filter(|other| other.conflicts_with(own)) {
+            for other in self.spare.tables.listeners.iter().filter(|other| other.conflicts_with(own)) {
                 let is_shared = self
                     .active
                     .tables
@@ -230,7 +229,7 @@ impl Comparer<'_> {
         if asset.kind != AssetKind::MountPoint && (self.comes_with_service(&asset.name) || self.lacks_link(need)) {
             return;
         }
-        match (self.active.state(asset), self.standby.state(asset)) {
+        match (self.active.state(asset), self.spare.state(asset)) {
             // The service runs without it.
             (Some(AssetState::Missing | AssetState::Unusable | AssetState::Broken), _) | (_, None) => {}
             (_, Some(AssetState::Broken)) => self.result.lacks.extend([Lack::Broken(asset.clone())]),
@@ -253,20 +252,20 @@ impl Comparer<'_> {
     }
 
     fn leads_to_transient(&self, path: &str) -> bool {
-        self.standby.link_targets.get(path).is_some_and(|target| self.needs.is_transient(target))
+        self.spare.link_targets.get(path).is_some_and(|target| self.needs.is_transient(target))
     }
 
-    /// Whether links put a path of the standby into a place that exists only while the service runs there.
+    /// Whether links put a path of the spare into a place that exists only while the service runs there.
     fn comes_with_service(&self, path: &str) -> bool {
         self.leads_to_transient(path)
-            || self.needs.target_on_volume(path, self.standby).is_some()
-            || self.needs.is_in_linked_mount(path, self.standby)
+            || self.needs.target_on_volume(path, self.spare).is_some()
+            || self.needs.is_in_linked_mount(path, self.spare)
     }
 
     /// Reports a path that leads to a volume only on the active node. A local folder in its place has other data.
     fn lacks_link(&mut self, need: &AssetNeed) -> bool {
         let path = &need.asset.name;
-        let is_known = self.standby.state(&need.asset).is_some_and(|state| state != AssetState::Hidden);
+        let is_known = self.spare.state(&need.asset).is_some_and(|state| state != AssetState::Hidden);
         let Some(target) = self.needs.target_on_volume(path, self.active).filter(|_| is_known) else { return false };
         if need.is_required {
             self.result.lacks.insert(Lack::Link { path: path.clone(), target: target.clone() });
@@ -277,16 +276,16 @@ impl Comparer<'_> {
     }
 
     fn content(&mut self, path: &Text) {
-        let sums = self.active.checksums.get(path).zip(self.standby.checksums.get(path));
+        let sums = self.active.checksums.get(path).zip(self.spare.checksums.get(path));
         if sums.is_some_and(|(one, other)| one != other) {
             let description = format!("{path} has other content").into();
             self.result.differences.insert(StandbyDifference { description, file: Some(path.clone()) });
         }
     }
 
-    /// The files of the unit on the standby decide what it needs there.
+    /// The files of the unit on the spare decide what it needs there.
     fn unit(&mut self, unit: &Asset) {
-        let needs = self.standby.unit_needs.get(&unit.name);
+        let needs = self.spare.unit_needs.get(&unit.name);
         if needs != self.active.unit_needs.get(&unit.name) {
             self.differs(format!("{unit} has other files or settings"));
         }
@@ -309,7 +308,7 @@ impl Comparer<'_> {
     fn own_files(&mut self, user: &Asset) {
         let Some(id) = self.changed_id(user) else { return };
         let Some((volume, _)) = self.active.owners.iter().find(|(_, owners)| owners.contains(user)) else { return };
-        self.result.lacks.insert(if self.standby.accounts.contains_key(user) {
+        self.result.lacks.insert(if self.spare.accounts.contains_key(user) {
             Lack::OtherId { user: user.name.clone(), id, volume: volume.clone() }
         } else {
             Lack::Missing(user.clone())
@@ -323,7 +322,7 @@ impl Comparer<'_> {
         }
         for owner in self.active.owners.get(volume).into_iter().flatten() {
             let Some(id) = self.changed_id(owner) else { continue };
-            let state = match self.standby.accounts.get(owner) {
+            let state = match self.spare.accounts.get(owner) {
                 Some(other) => format!("has id {other}, not {id}"),
                 None => "is missing".to_owned(),
             };
@@ -331,9 +330,9 @@ impl Comparer<'_> {
         }
     }
 
-    /// The id of an account on the active node, unless the standby has the same.
+    /// The id of an account on the active node, unless the spare has the same.
     fn changed_id(&self, account: &Asset) -> Option<u32> {
-        self.active.accounts.get(account).filter(|id| self.standby.accounts.get(account) != Some(*id)).copied()
+        self.active.accounts.get(account).filter(|id| self.spare.accounts.get(account) != Some(*id)).copied()
     }
 
     fn differs(&mut self, difference: String) {
@@ -345,12 +344,12 @@ impl Comparer<'_> {
     }
 }
 
-impl StandbyComparison {
-    pub fn new(service: &ResourceId, active: &NodeName, standby: &NodeName) -> Self {
+impl SpareComparison {
+    pub fn new(service: &ResourceId, active: &NodeName, spare: &NodeName) -> Self {
         Self {
             service: service.clone(),
             active: active.clone(),
-            standby: standby.clone(),
+            spare: spare.clone(),
             lacks: BTreeSet::new(),
             unstoppable: None,
             differences: BTreeSet::new(),
@@ -358,16 +357,16 @@ impl StandbyComparison {
         }
     }
 
-    /// Why the service would not start on the standby; `None`: nothing is missing.
+    /// Why the service would not start on the spare; `None`: nothing is missing.
     pub fn obstacle(&self) -> Option<FailoverObstacle> {
         let fixes = self.lacks.iter().take(3).map(|lack| lack.fix(&self.active));
-        let fix = fix![format!("on {}: ", self.standby), Fix::joined(fixes).if_any()?];
+        let fix = fix![format!("on {}: ", self.spare), Fix::joined(fixes).if_any()?];
         let lacks: Vec<_> = self.lacks.iter().map(Lack::description).collect();
         Some(FailoverObstacle {
             disabled: None,
             failing: None,
             kind: ObstacleKind::Equipment,
-            description: format!("{} lacks {}", self.standby, list(&lacks)).into(),
+            description: format!("{} lacks {}", self.spare, list(&lacks)).into(),
             fix: Some(fix),
         })
     }
@@ -382,10 +381,10 @@ impl StandbyComparison {
         })
     }
 
-    /// Whether the scheduler would choose this standby. Another node may never be meant to run the service.
+    /// Whether the scheduler would choose this spare. Another node may never be meant to run the service.
     pub fn is_next(&self, cluster: &Cluster) -> bool {
         match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
-            Some(Takeover::On(next)) => next.nodes.contains(&self.standby),
+            Some(Takeover::On(next)) => next.nodes.contains(&self.spare),
             Some(Takeover::Impossible(obstacle)) => self.obstacle().as_ref() == Some(obstacle),
             Some(Takeover::Confined | Takeover::NotChecked(_)) | None => false,
         }
@@ -394,8 +393,8 @@ impl StandbyComparison {
 
 impl Cluster {
     /// How a node differs from the one that runs a top-level resource; `None`: in nothing that is known.
-    pub fn comparison(&self, node: &NodeName, service: &ResourceId) -> Option<&StandbyComparison> {
-        self.readiness().inspection.standbys.iter().find(|one| one.standby == *node && one.service == *service)
+    pub fn comparison(&self, node: &NodeName, service: &ResourceId) -> Option<&SpareComparison> {
+        self.readiness().inspection.spares.iter().find(|one| one.spare == *node && one.service == *service)
     }
 
     /// Whether a node has the programs and files for a top-level resource.
@@ -413,7 +412,7 @@ impl Cluster {
             unchecked.because(why.as_str())
         } else if let Some(why) = self.readiness().inspection.programs.unchecked.get(node) {
             unchecked.because(why.as_str())
-        } else if let Some(files) = self.comparison(node, service).and_then(StandbyComparison::differing_files) {
+        } else if let Some(files) = self.comparison(node, service).and_then(SpareComparison::differing_files) {
             // Nodes may differ on purpose, and nothing shows whether the other content works.
             ClaimCondition::Equipment.not_checked(files)
         } else if self.readiness().inspection.is_compared {
@@ -498,7 +497,7 @@ impl Lack {
 mod tests {
     use super::*;
 
-    fn compared(change: impl Fn(&mut Equipment, &mut Equipment)) -> StandbyComparison {
+    fn compared(change: impl Fn(&mut Equipment, &mut Equipment)) -> SpareComparison {
         let id = ResourceId::new("db");
         let assets = [
             AssetKind::Agent.named("ocf:heartbeat:mysql"),
@@ -510,10 +509,10 @@ mod tests {
         needs.by_resource.insert(id.clone(), assets.clone().map(|asset| AssetNeed { asset, is_required: true }).into());
         let mut active =
             Equipment { states: assets.map(|asset| (asset, AssetState::Present)).into(), ..Equipment::default() };
-        let mut standby = active.clone();
-        change(&mut active, &mut standby);
-        let mut comparison = StandbyComparison::new(&id, &NodeName::new("a"), &NodeName::new("b"));
-        comparison.add_resource(&needs, [&active, &standby]);
+        let mut spare = active.clone();
+        change(&mut active, &mut spare);
+        let mut comparison = SpareComparison::new(&id, &NodeName::new("a"), &NodeName::new("b"));
+        comparison.add_resource(&needs, [&active, &spare]);
         comparison
     }
 
@@ -524,11 +523,11 @@ mod tests {
             node.has_room.insert("/srv/db".into(), is_sound);
         };
         let with_active = |is_sound: Option<bool>| {
-            let comparison = compared(|active, standby| {
+            let comparison = compared(|active, spare| {
                 if let Some(is_sound) = is_sound {
                     set(active, is_sound);
                 }
-                set(standby, false);
+                set(spare, false);
             });
             comparison.obstacle().map(|obstacle| obstacle.description)
         };
@@ -544,9 +543,9 @@ mod tests {
     #[test]
     fn other_agent_is_named_and_refutes_nothing() {
         let file = "/usr/lib/ocf/resource.d/heartbeat/mysql";
-        let comparison = compared(|active, standby| {
+        let comparison = compared(|active, spare| {
             active.checksums.insert(file.into(), "1".into());
-            standby.checksums.insert(file.into(), "2".into());
+            spare.checksums.insert(file.into(), "2".into());
         });
         assert_eq!((comparison.obstacle(), comparison.differing_files()), (None, Some(format!("{file} differs"))));
     }

@@ -5,7 +5,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{AssetState, Equipment, Equipments, Lack, ServiceNeeds, StandbyComparison};
+use super::{AssetState, Equipment, Equipments, Lack, ServiceNeeds, SpareComparison};
 use crate::model::cluster::findings::Rule;
 use crate::model::cluster::open_incident::PastIncident;
 use crate::model::cluster::reducer::Cluster;
@@ -242,7 +242,7 @@ impl TroubleComparison {
         let mut described = BTreeMap::new();
         let Sides { own, other, peer } = sides;
         let TroubledNode { node, resource: Some(id), .. } = self.troubled.clone() else { return described };
-        let mut comparison = StandbyComparison::new(&id, peer, &node);
+        let mut comparison = SpareComparison::new(&id, peer, &node);
         comparison.add_resource(needs, [other, own]);
         for lack in
             comparison.lacks.iter().filter(|lack| !matches!(lack, Lack::Missing(asset) if missing.contains(asset)))

@@ -229,6 +229,12 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
             let stopped = left.map(|node| line(id, format!("Stopped on {node}"), Info));
             stopped.chain(entered.map(|(node, role)| line(id, format!("{role} on {node}"), Info))).collect()
         }
+        // Fencing from before the start comes from the history.
+        (FactKey::Fencing(name), _, Some(Fact::Fencing { description, is_pending, has_failed }))
+            if before.is_some() || *is_pending =>
+        {
+            vec![line(name, format!("fencing: {description}"), if *has_failed { Critical } else { Warning })]
+        }
         _ => word_changed(key, before.is_some(), after.map(ToString::to_string).as_deref()).into_iter().collect(),
     }
 }
@@ -256,11 +262,6 @@ fn word_changed(key: &FactKey, known: bool, word: Option<&str>) -> Option<EventL
             line(name, word, Critical)
         }
         (FactKey::Node(name), Some(word)) if word != NodeState::Online.word() => line(name, word, Warning),
-        // Fencing from before the start comes from the history.
-        (FactKey::Fencing(name), Some(description)) if known || description.contains(FenceStatus::Pending.word()) => {
-            let severity = if description.contains(FenceStatus::Failed.word()) { Critical } else { Warning };
-            line(name, format!("fencing: {description}"), severity)
-        }
         (FactKey::Failure(id, node), Some(description)) => {
             line(id, format!("failed on {node}: {description}"), Warning)
         }

@@ -43,7 +43,7 @@ impl DeviceAttempt {
 
 impl fmt::Display for DeviceAttempt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let level = self.level.map(|level| format!(" (level {level})")).unwrap_or_default();
+        let level = self.level.map_or_default(|level| format!(" (level {level})"));
         let result = if self.has_failed { "has failed to fence" } else { "has fenced" };
         write!(f, "{}{level} {result} {}", self.device, self.target)
     }

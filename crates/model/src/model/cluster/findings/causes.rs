@@ -124,7 +124,7 @@ impl<'a> CauseSearch<'a> {
     fn by_rule(&self, problem: &Finding) -> Vec<usize> {
         let cause = match (problem.rule, &problem.subject) {
             (Rule::ResourceDown | Rule::ResourceStopped, Topic::Resource(id)) => {
-                return self.index.root(id).map(|service| self.of_service(service, problem)).unwrap_or_default();
+                return self.index.root(id).map_or_default(|service| self.of_service(service, problem));
             }
             (Rule::FenceDeviceStopped, Topic::Resource(id)) => {
                 let is_enabled = self.index.parts(id).iter().all(|part| part.is_enabled());

@@ -38,7 +38,7 @@ impl Needs {
 }
 
 /// The names of all possible findings, causes first.
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub fn rule_names() -> impl Iterator<Item = &'static str> {
     Rule::monitored().map(Rule::id)
 }
 

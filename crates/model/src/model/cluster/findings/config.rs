@@ -99,7 +99,7 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             .collect();
     }
     // The status contains only the bans.
-    let bans = context.status().map(|status| status.bans.as_slice()).unwrap_or_default();
+    let bans = context.status().map_or_default(|status| status.bans.as_slice());
     let Some((key, view)) = context.source() else { return Vec::new() };
     let at = view.pacemaker.as_ref().map_or(context.now, |stamped| stamped.since);
     let locations = bans.iter().map(|ban| Location {

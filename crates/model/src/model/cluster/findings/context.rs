@@ -17,7 +17,7 @@ use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
 
-pub(super) use crate::model::values::units::{count, format_seconds as span, list, percent, size};
+pub(super) use crate::model::values::units::{count, format_seconds as span, list, size};
 
 /// The data that the rules check.
 pub(in crate::model) struct RuleContext<'a> {
@@ -210,7 +210,7 @@ impl<'a> RuleContext<'a> {
 
     /// The nodes of the cluster.
     pub(super) fn members(&self) -> &'a [Member] {
-        self.status().map(|status| status.members.as_slice()).unwrap_or_default()
+        self.status().map_or_default(|status| status.members.as_slice())
     }
 
     /// The nodes that run Corosync.
@@ -225,7 +225,7 @@ impl<'a> RuleContext<'a> {
 
     /// The failed operations that were not cleaned up.
     pub(super) fn failures(&self) -> &'a [Failure] {
-        self.status().map(|status| status.failures.as_slice()).unwrap_or_default()
+        self.status().map_or_default(|status| status.failures.as_slice())
     }
 
     /// Whether Pacemaker manages DRBD.

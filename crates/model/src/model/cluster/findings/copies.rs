@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::context::{RuleContext, list, percent, size, span};
+use super::context::{RuleContext, list, size, span};
 use super::finding::Finding;
 use super::rules::Rule;
 use super::topic::Topic;
@@ -235,7 +235,7 @@ pub(super) fn resync(
 ) -> RuleOutcome {
     let id = subject(replica, volume);
     let key = if volume.syncs.len() > 1 { id.on(&resync.target) } else { id.clone() };
-    let done = resync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
+    let done = resync.done.map_or_else(String::new, |done| format!(" {done}"));
     let at = if done.is_empty() { String::new() } else { format!(" at{done}") };
     let node = &resync.target;
     if super::delays::is_stalled(resync, context.cluster, context.now) {
@@ -291,7 +291,7 @@ fn resync_evidence<'a>(volume: &'a ReplicaVolume, resync: &'a Resync) -> impl It
     let pair = volume.pairs.iter().filter(move |pair| resync.is_of(&pair.a) && resync.is_of(&pair.b));
     pair.flat_map(CopyPair::reports).map(|(node, _, report)| {
         let state = report.replication.as_ref().map_or("unknown", Replication::word);
-        let at = report.done.map_or_else(String::new, |done| format!(" at {}", percent(done)));
+        let at = report.done.map_or_else(String::new, |done| format!(" at {done}"));
         (node, format!("replication: {state}{at}"))
     })
 }

@@ -22,7 +22,7 @@ pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     for set in &context.cluster.databases().sets {
         for copy in set.bad_copies() {
             let log = context.cluster.program_lines(&LogKey::of_resource(&set.name, &copy.node));
-            let lines = log.map(ProgramLines::last_trouble).unwrap_or_default();
+            let lines = log.map_or_default(ProgramLines::last_trouble);
             let finding = with_quotes(context, problem(context.cluster, set, copy), &copy.node, context.now, lines);
             let view = context.state.node(&copy.node).and_then(|row| row.key.as_ref()).filter(|_| copy.lag.is_some());
             let evidence = format!("{}: {}", copy.state, copy.trouble());
@@ -44,8 +44,8 @@ fn hanging_commits(set: &CopySet) -> Option<Finding> {
         critical(Rule::CommitsHang, &set.name, format!("commits of {} hang: {}", set.name, set.stall.as_ref()?))
             .meaning("Its instance runs, but no write succeeds");
     Some(match set.profile.commits {
-        CommitRule::Standbys { setting } => {
-            finding.help(Fix::advice(format!("bring a standby back, or lower {setting} on all nodes for that time")))
+        CommitRule::Replicas { setting } => {
+            finding.help(Fix::advice(format!("bring a replica back, or lower {setting} on all nodes for that time")))
         }
         CommitRule::ByAgent | CommitRule::Majority => finding.help(Fix::advice("bring the other instances back")),
     })

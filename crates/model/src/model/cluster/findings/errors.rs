@@ -95,7 +95,7 @@ fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Finding, mut erro
     let is_failure = problem.rule.is_failure();
     errors.retain(|error| !is_known(problem, error) && (is_failure || !context.cluster.is_repaired(error)));
     errors.sort_by_key(|error| error.last);
-    let mut began = errors.last().map(|error| error.last).unwrap_or_default();
+    let mut began = errors.last().map_or_default(|error| error.last);
     let mut series = Vec::new();
     while let Some(error) = errors.pop_if(|error| began.since(error.last) <= PAUSE_IN_SERIES) {
         let first = context.cluster.start_of_series(&error, PAUSE_IN_SERIES);
@@ -131,7 +131,7 @@ fn about_stopped_stack<'a>(
 fn quote_last_lines(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     let cluster = context.cluster;
     for machine in cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()) {
-        let lines = cluster.end_of_daemons(machine.name).map(|run| run.unusual_lines([].iter())).unwrap_or_default();
+        let lines = cluster.end_of_daemons(machine.name).map_or_default(|run| run.unusual_lines([].iter()));
         for problem in about_stopped_stack(results, machine.name) {
             for line in &lines {
                 let at = line.epoch.map_or(context.now, |epoch| cluster.by_clock_of(machine.name, epoch));

@@ -252,10 +252,13 @@ impl<'a> OpenIncident<'a> {
         entries.extend(self.related_findings());
         let has_differing_files = self.add_comparisons(&mut entries);
         let changes = changes_behind(cluster, self.index, &self.problems, self.things.has_fencing, self.now);
+        let without_failure = cluster.open_incident(self.now).filter(|incident| incident.first_failures().is_empty());
+        let beginning = without_failure.map(|incident| incident.began);
         for change in changes.into_iter().take(MOST_CHANGES) {
             // An incident without a failure can have begun with nothing but this change.
-            entries
-                .retain(|own| own.kind != EntryKind::FirstFailure || !own.title.ends_with(change.description.as_str()));
+            if beginning == Some(change.at) {
+                entries.retain(|entry| entry.kind != EntryKind::FirstFailure);
+            }
             let entry = ExplanationEntry::new(EntryKind::LastChange, change.description.clone());
             entries.push(ExplanationEntry { at: Some(change.at), ..entry });
         }

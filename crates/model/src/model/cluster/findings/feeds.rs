@@ -9,6 +9,7 @@ use super::topic::Topic;
 use super::{RuleOutcome, critical, info, raise, raise_after, warning};
 use crate::model::cluster::event_log::events;
 use crate::model::cluster::findings::Severity;
+use crate::model::reports::connection::AccessObstacle;
 use crate::model::reports::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, OUTPUT_CUT};
 use crate::model::reports::facts::PerNodeRow;
 use crate::model::reports::observation::DrbdMode;
@@ -17,7 +18,7 @@ use crate::model::state::NodeConnection;
 use crate::model::tools::outage::stored::STOP_MARK;
 use crate::model::tools::pacemaker::member::NodeKind;
 use crate::model::values::fixes::{Fix, Remedy, argv, fix, shell};
-use crate::wire::{NodeKey, SudoRefusal};
+use crate::wire::NodeKey;
 
 /// Seconds that a node or feed has for its first data.
 const FIRST_DATA_GRACE_S: u64 = 10;
@@ -349,7 +350,7 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
     let others = failing.iter().any(|(feed, ..)| *feed != Feed::Pacemaker);
     let (rule, title, help) = match *kind {
         ConnectionErrorKind::Denied => {
-            let why = SudoRefusal::of(&first.cause).map(|refusal| format!(" ({})", refusal.cause()));
+            let why = first.sudo_refusal().map(|refusal| format!(" ({})", refusal.cause()));
             (
                 Rule::NotPermitted,
                 format!("{name}: no permission to run {tools}{}", why.unwrap_or_default()),
@@ -395,8 +396,11 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
 
 /// The end of a title if output was cut. It names the tools, unless these are all that fail.
 fn cut_note(failing: &[FeedFailure<'_>]) -> String {
-    let cut: Vec<&str> =
-        failing.iter().filter(|(.., error)| error.cause == OUTPUT_CUT).map(|(_, tool, _)| *tool).collect();
+    let cut: Vec<&str> = failing
+        .iter()
+        .filter(|(.., error)| error.obstacle == Some(AccessObstacle::OutputCut))
+        .map(|(_, tool, _)| *tool)
+        .collect();
     match cut.len() {
         0 => String::new(),
         count if count == failing.len() => format!(": {OUTPUT_CUT}"),
@@ -423,7 +427,7 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 }
 
 fn unreadable_output(view: &View, feed: Feed) -> String {
-    let version = view.version_of(feed.word()).map(|version| format!(" {version}")).unwrap_or_default();
+    let version = view.version_of(feed.word()).map_or_default(|version| format!(" {version}"));
     format!("unreadable {feed}{version} output")
 }
 

@@ -161,7 +161,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 /// Whether a device may run only on nodes that are gone: they have findings of their own.
 fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
-    let bans = context.status().map(|status| status.bans.as_slice()).unwrap_or_default();
+    let bans = context.status().map_or_default(|status| status.bans.as_slice());
     let may_run = |member: &Member| {
         !bans.iter().any(|ban| {
             ban.resource == device.id && ban.node == member.name && Score::new(ban.weight) == Score::MinusInfinity

@@ -1,4 +1,4 @@
-//! What the inspection of the nodes has found: faults of the set-up, and standbys that differ.
+//! What the inspection of the nodes has found: faults of the set-up, and spares that differ.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use super::rules::Rule;
 use super::setup::missing_unit;
 use super::topic::Topic;
 use super::{RuleOutcome, info, raise, survival, unknown};
-use crate::model::cluster::equipment::{Lack, StandbyComparison};
+use crate::model::cluster::equipment::{Lack, SpareComparison};
 use crate::model::values::fixes::Fix;
 use crate::model::values::units::joined;
 
@@ -22,28 +22,28 @@ pub(super) fn setup(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 }
 
 /// The next node of each service. What else it lacks is part of the answer about the next failover.
-pub(super) fn standbys(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let comparisons = context.cluster.readiness().inspection.standbys.iter();
+pub(super) fn spares(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let comparisons = context.cluster.readiness().inspection.spares.iter();
     let mut results = Vec::new();
     let mut omissions = BTreeSet::new();
     for comparison in comparisons.filter(|comparison| comparison.is_next(context.cluster)) {
         let units = comparison.lacks.iter().filter_map(Lack::unit);
-        results.extend(units.map(|unit| raise(missing_unit(&comparison.standby, unit))));
+        results.extend(units.map(|unit| raise(missing_unit(&comparison.spare, unit))));
         results.extend(differences(comparison).map(raise));
         omissions.extend(&comparison.omissions);
     }
-    results.extend(omissions.into_iter().map(|why| unknown(Rule::StandbyDiffers, Topic::Cluster, why)));
+    results.extend(omissions.into_iter().map(|why| unknown(Rule::SpareDiffers, Topic::Cluster, why)));
     results
 }
 
-fn differences(comparison: &StandbyComparison) -> Option<Finding> {
-    let StandbyComparison { service, active, standby, differences, .. } = comparison;
-    let title = format!("{standby} differs for {service}: {}", differences.first()?.description);
+fn differences(comparison: &SpareComparison) -> Option<Finding> {
+    let SpareComparison { service, active, spare, differences, .. } = comparison;
+    let title = format!("{spare} differs for {service}: {}", differences.first()?.description);
     let others = joined(differences.iter().skip(1).map(|difference| &difference.description), "; ");
     let also = if others.is_empty() { "" } else { ". Also: " };
     Some(
-        info(Rule::StandbyDiffers, Topic::from(service).on(standby), title)
+        info(Rule::SpareDiffers, Topic::from(service).on(spare), title)
             .meaning(format!("After a failover, {service} may not work as it does on {active}{also}{others}"))
-            .help(Fix::advice(format!("unless that is intended, make {standby} equal to {active}"))),
+            .help(Fix::advice(format!("unless that is intended, make {spare} equal to {active}"))),
     )
 }

@@ -8,6 +8,7 @@ use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, critical, raise, unknown, warning};
 use crate::model::reports::connection::Feed;
+use crate::model::reports::observation::TotemTimers;
 use crate::model::reports::view::View;
 use crate::model::state::{LinkRow, NodeConnection};
 use crate::model::tools::corosync::LinkState;
@@ -178,7 +179,7 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if measured.is_empty() {
         return Vec::new();
     }
-    let token_us = context.fresh(Feed::Corosync).filter_map(|(_, view)| Some(view.token.as_ref()?.value)).min();
+    let token_us = context.fresh(Feed::Corosync).filter_map(|(_, view)| Some(view.timers?.token)).min();
     let Some(token_us) = token_us.and_then(|token| u64::try_from(token.as_micros()).ok()) else {
         return vec![unknown(Rule::LinkSlow, Topic::Cluster, "token timeout unknown")];
     };
@@ -200,11 +201,11 @@ pub(super) fn timers(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         return Vec::new();
     }
     for (_, view) in context.fresh(Feed::Corosync) {
-        let (Some(node), Some(token), Some(ping)) = (view.name(), &view.token, view.timers.ping_timeout) else {
+        let (Some(node), Some(TotemTimers { token, ping_timeout: Some(ping), .. })) = (view.name(), view.timers) else {
             continue;
         };
-        if ping * 4 > token.value * 3 {
-            let (ping, token) = (ping.as_millis(), token.value.as_millis());
+        if ping * 4 > token * 3 {
+            let (ping, token) = (ping.as_millis(), token.as_millis());
             let title = format!("knet's ping timeout of {ping} ms does not fit the token timeout of {token} ms");
             let finding = warning(Rule::LinkTimers, Topic::Cluster, title)
                 .meaning(

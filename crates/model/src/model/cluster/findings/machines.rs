@@ -130,8 +130,8 @@ fn stalls(context: &RuleContext<'_>, NodeMachine { key, name, report }: NodeMach
     let is_danger = ages.len() >= REPEATED_STALLS || ages.iter().any(|age| *age < ONE_STALL_WARNS_FOR);
     let severity = if is_danger { Severity::Warning } else { Severity::Info };
     let times = if recent.len() > 1 { format!(", {} times in the last hour", recent.len()) } else { String::new() };
-    let token = context.cluster.views().get(key).and_then(|view| view.token.as_ref());
-    let token = token.map_or_else(String::new, |token| format!(" ({})", span(token.value, 60)));
+    let timers = context.cluster.views().get(key).and_then(|view| view.timers);
+    let token = timers.map_or_else(String::new, |timers| format!(" ({})", span(timers.token, 60)));
     let clear = argv!["corosync-cmapctl", "-m", "stats", "-s", "stats.clear.schedmiss", "u32", 1];
     Some(
         Finding::new(Rule::CorosyncStalled, name, severity, format!("{name}: Corosync stalled{times}"))

@@ -263,7 +263,7 @@ fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static s
         ));
     }
     // It runs Pacemaker in a membership of its own. The last ring of a node that has just left still contains the others.
-    let shown = context.state.quorum.as_ref().map(|quorum| quorum.members.as_slice()).unwrap_or_default();
+    let shown = context.state.quorum.as_ref().map_or_default(|quorum| quorum.members.as_slice());
     let own = view.quorum.as_ref().map(|quorum| quorum.value.members.as_slice());
     let is_apart = own.is_some_and(|own| own.iter().all(|voter| shown.iter().all(|other| other.id != voter.id)));
     if context.state.is_partitioned() && view.no_status().is_none() && is_apart {

@@ -88,7 +88,7 @@ pub(super) fn running_since(context: &RuleContext<'_>, instance: &Primitive) -> 
 
 /// When the running operation of an instance began. Without the clock of its node, that is unknown.
 fn start_of_operation(context: &RuleContext<'_>, instance: &Primitive) -> Option<crate::wire::Stamp> {
-    let mut running = context.cluster.source()?.running_operations.iter();
+    let mut running = context.cluster.source()?.running_operations().iter();
     let operation = running.find(|one| one.resource == instance.id && instance.on.contains(&one.node))?;
     let mut views = context.cluster.views().values();
     let knows_clock = views.any(|view| view.name() == Some(&operation.node) && view.clock_ahead_ms.is_some());

@@ -95,7 +95,7 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
 }
 
 fn lacks_only_units(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
-    let comparisons = context.cluster.readiness().inspection.standbys.iter();
+    let comparisons = context.cluster.readiness().inspection.spares.iter();
     let mut of_units = comparisons.filter(|one| one.lacks.iter().all(|lack| lack.unit().is_some()));
     of_units.any(|one| one.obstacle().as_ref() == Some(obstacle))
 }

@@ -192,7 +192,7 @@ rules! {
     NodeStray            "node-stray"             Status   0     -        -     -        -     -        -      -        -        NoJoin    SETUP;
     CorosyncWithoutKey   "corosync-without-key"   Status   0     -        -     -        -     -        -      -        -        -         SETUP;
     UnitEnabled          "unit-enabled"           Status   0     -        -     Boot     -     -        -      -        -        Host      SETUP;
-    UnitMissing          "unit-missing"           Status   0     -        -     Failover -     -        -      -        -        Host      Own(inspection::standbys);
+    UnitMissing          "unit-missing"           Status   0     -        -     Failover -     -        -      -        -        Host      Own(inspection::spares);
     ProgramMissing       "program-missing"        Status   0     Standing -     -        -     -        -      -        -        -         With(Rule::FenceHandlerMissing);
     PacemakerNotAtBoot   "pacemaker-not-at-boot"  Status   0     -        -     -        -     -        -      -        -        -         SETUP;
     DrbdFileDiffers      "drbd-file-differs"      Status   0     -        -     -        -     -        -      -        -        Host      SETUP;
@@ -221,7 +221,7 @@ rules! {
     ManagedTwice         "managed-twice"          Status   0     -        -     -        -     -        -      -        -        Action    SETUP;
     StopFailureIgnored   "stop-failure-ignored"   Status   0     -        -     -        -     -        -      -        -        -         SETUP;
     NoStartupFencing     "no-startup-fencing"     Status   0     -        -     -        -     -        -      -        -        -         SETUP;
-    StandbyDiffers       "standby-differs"        Status   0     -        -     -        -     -        -      -        -        -         With(Rule::UnitMissing);
+    SpareDiffers         "standby-differs"        Status   0     -        -     -        -     -        -      -        -        -         With(Rule::UnitMissing);
     SbdTimeout           "sbd-timeout"            Status   0     -        -     -        -     -        -      -        -        -         With(Rule::SbdDisk);
     ConfigMistake        "config-mistake"         Status   0     -        -     -        -     -        -      -        -        Action    SETUP;
     ConfigRefused        "config-refused"         Status   0     -        -     -        -     Verify   -      -        -        Volume    Own(errors::objections);

@@ -193,7 +193,9 @@ pub(crate) fn unfinished_completion() -> Finding {
 
 /// Begins the title with the node that the problem is about.
 fn behind_node(mut problem: Finding) -> Finding {
-    if let Some(node) = problem.subject.host().filter(|node| !problem.title.starts_with(&format!("{node}: "))) {
+    // The monitor has these findings too, so their titles name the node already.
+    let names_node = matches!(problem.rule, Rule::DrbdNextKernel | Rule::UnitMissing);
+    if !names_node && let Some(node) = problem.subject.host() {
         problem.title = format!("{node}: {}", problem.title).into();
     }
     problem

@@ -7,7 +7,7 @@ use super::topic::Topic;
 use super::{RuleOutcome, raise_after, warning};
 use crate::model::reports::connection::Feed;
 use crate::model::reports::facts::known_name;
-use crate::model::reports::values::{Soundness, ToolValue, ValueSubject};
+use crate::model::tools::tool_value::{Soundness, ToolValue, ValueSubject};
 use crate::model::values::fixes::{Fix, Remedy, argv, fix};
 use crate::model::values::ids::NodeName;
 

@@ -10,15 +10,29 @@ use crate::model::values::text::Text;
 pub enum CibReading {
     #[default]
     Unread,
-    Failed(Text),
+    Failed(CibFailure),
     /// With its header and its secrets, and without the status.
     Whole(Arc<CibDocument>),
     /// The user may read only some sections. Their secrets are withheld.
     Partial {
         document: Arc<CibDocument>,
         denied: Vec<&'static str>,
-        why: Text,
+        why: CibFailure,
     },
+}
+
+/// Why the whole configuration is unknown.
+#[derive(Debug, Clone)]
+pub struct CibFailure {
+    pub cause: Text,
+    /// The cause, with the fix for a missing permission.
+    pub description: Text,
+}
+
+impl CibFailure {
+    pub fn new(cause: String, hint: &str) -> Self {
+        Self { description: format!("{cause}{hint}").into(), cause: cause.into() }
+    }
 }
 
 #[derive(Debug, Clone, Default)]
@@ -37,7 +51,7 @@ impl CibReading {
     pub fn whole(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
         match self {
             Self::Unread => None,
-            Self::Failed(why) | Self::Partial { why, .. } => Some(Err(why)),
+            Self::Failed(why) | Self::Partial { why, .. } => Some(Err(&why.description)),
             Self::Whole(document) => Some(Ok(document)),
         }
     }

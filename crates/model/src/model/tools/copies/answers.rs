@@ -1,6 +1,6 @@
 //! What the instances of a database tell about their replication.
 //!
-//! The primary is asked first. A standby keeps up if it reaches that position within moments, so no amount of bytes is a limit:
+//! The primary is asked first. A replica keeps up if it reaches that position within moments, so no amount of bytes is a limit:
 //! a busy database is never behind for being busy, and a quiet one is behind with its first missing commit.
 
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ pub struct RunningInstance {
     pub(crate) is_primary: bool,
     /// The bytes of its log.
     pub position: u64,
-    /// Whether a standby receives a log.
+    /// Whether a replica receives a log.
     pub(crate) is_linked: bool,
     /// Whether it fetches all data again.
     pub(crate) is_resyncing: bool,
@@ -38,18 +38,18 @@ pub struct RunningInstance {
     pub(crate) unapplied: u64,
     /// Why it does not apply them at once.
     pub(crate) replay_hold: Option<ReplayHold>,
-    /// Whether a commit waits until the standbys have applied it.
+    /// Whether a commit waits until the replicas have applied it.
     pub(crate) awaits_replay: bool,
-    /// The standbys that a commit needs once it is the primary; `None`: unknown.
+    /// The replicas that a commit needs once it is the primary; `None`: unknown.
     pub(crate) needed: Option<usize>,
-    /// The standbys that count for that.
+    /// The replicas that count for that.
     pub(crate) present: usize,
     /// Whether its data outlasts its stop; `None`: it does not tell.
     pub(crate) saves: Option<bool>,
     /// The name of that log, where the database has one.
     pub(crate) history: Option<Text>,
-    /// The standbys that it feeds, by their names in lower case; `None`: the database does not name them, and never waits.
-    pub(crate) standbys: Option<BTreeMap<String, CommitWait>>,
+    /// The replicas that it feeds, by their names in lower case; `None`: the database does not name them, and never waits.
+    pub(crate) replicas: Option<BTreeMap<String, CommitWait>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,7 +68,7 @@ pub struct GroupMember {
     pub(crate) delay: Option<Text>,
 }
 
-/// A sound standby under load has less than this to apply: one segment of PostgreSQL's log.
+/// A sound replica under load has less than this to apply: one segment of PostgreSQL's log.
 const USUAL_UNAPPLIED: u64 = 16 << 20;
 
 /// The last answers of the instances of one database.
@@ -79,7 +79,7 @@ pub struct DatabaseAnswers {
 }
 
 impl RunningInstance {
-    /// Why no commit would return on this primary. It still lists a standby that receives nothing, until that times out.
+    /// Why no commit would return on this primary. It still lists a replica that receives nothing, until that times out.
     fn shortage(&self, copies: &[DataCopy]) -> Option<String> {
         let needed = self.needed?;
         let behind = |wait| {
@@ -87,7 +87,7 @@ impl RunningInstance {
         };
         let present = match behind(CommitWait::Yes) {
             0 => self.present.saturating_sub(behind(CommitWait::Perhaps)),
-            // No other standby takes the place of one that is still connected.
+            // No other replica takes the place of one that is still connected.
             awaited => self.present.min(needed).saturating_sub(awaited),
         };
         (present < needed).then(|| shortage(needed, present))
@@ -149,16 +149,16 @@ impl DatabaseAnswers {
                 _ => None,
             });
         }
-        // A standby that has just started is newer than these answers.
+        // A replica that has just started is newer than these answers.
         if !set.is_pending && stalls.iter().all(Option::is_some) {
             set.stall = stalls.pop().flatten();
         }
     }
 
-    /// The standby that feeds another one.
+    /// The replica that feeds another one.
     fn upstream_of(&self, node: &NodeName) -> Option<&NodeName> {
         for (other, answer) in &self.by_node {
-            if let InstanceAnswer::Running(RunningInstance { is_primary: false, standbys: Some(fed), .. }) = answer
+            if let InstanceAnswer::Running(RunningInstance { is_primary: false, replicas: Some(fed), .. }) = answer
                 && other != node
                 && fed.contains_key(&node.to_lowercase())
             {
@@ -168,16 +168,16 @@ impl DatabaseAnswers {
         None
     }
 
-    /// Completes what the CIB tells about a standby.
-    pub(crate) fn complete_standby(&self, published: DataCopy, primary: &NodeName) -> DataCopy {
+    /// Completes what the CIB tells about a replica.
+    pub(crate) fn complete_replica(&self, published: DataCopy, primary: &NodeName) -> DataCopy {
         let Some(own) = self.by_node.get(&published.node) else { return published };
-        let asked = standby(published.clone(), own, self.by_node.get(primary), self.upstream_of(&published.node));
+        let asked = replica(published.clone(), own, self.by_node.get(primary), self.upstream_of(&published.node));
         // An agent corrects its score only at its next monitor. Its veto stays all the same.
         if asked.state == CopyState::NotChecked && published.state != CopyState::NotChecked { published } else { asked }
     }
 }
 
-fn standby(
+fn replica(
     mut copy: DataCopy,
     own: &InstanceAnswer,
     of_primary: Option<&InstanceAnswer>,
@@ -187,7 +187,7 @@ fn standby(
     let instance = if let InstanceAnswer::Running(instance) = own { Some(instance) } else { None };
     let name = copy.node.to_lowercase();
     copy.commit_wait =
-        primary.and_then(|own| own.standbys.as_ref().map_or(Some(CommitWait::No), |all| all.get(&name).copied()));
+        primary.and_then(|own| own.replicas.as_ref().map_or(Some(CommitWait::No), |all| all.get(&name).copied()));
     copy.commit_wait = copy.commit_wait.or(upstream.map(|_| CommitWait::No));
     let both = primary.zip(instance);
     let has_same_log = both.map(|(primary, instance)| primary.history == instance.history);

@@ -31,7 +31,7 @@ states! {
         /// It takes the writes.
         Primary = "primary",
         /// It runs, and takes no writes.
-        Standby = "standby",
+        Replica = "replica",
         /// It does not run.
         Stopped = "stopped",
     }
@@ -86,7 +86,7 @@ pub struct CopySet {
     pub is_pending: bool,
     /// Why no commit would return, by the answers of its primaries.
     pub stall: Option<String>,
-    /// The standbys that a commit needs; where a majority decides, all members. `None`: unknown.
+    /// The replicas that a commit needs; where a majority decides, all members. `None`: unknown.
     pub(crate) needed: Option<usize>,
     /// The node of its one primary, or of the last one while none runs.
     pub last_primary: Option<NodeName>,
@@ -112,7 +112,7 @@ pub struct DataCopy {
     pub(crate) has_failed: bool,
     /// Whether its data outlasts its stop, if its instance has told that.
     pub(crate) saves: Option<bool>,
-    /// The standbys that a commit needs once it is the primary, if its instance has told that.
+    /// The replicas that a commit needs once it is the primary, if its instance has told that.
     pub(crate) needed: Option<usize>,
 }
 
@@ -188,7 +188,7 @@ pub(crate) fn amount(bytes: u64) -> String {
 }
 
 pub(crate) fn shortage(needed: usize, present: usize) -> String {
-    format!("they need {}, and have {present}", count(needed, "standby"))
+    format!("they need {}, and have {present}", count(needed, "replica"))
 }
 
 impl CopyLoss {
@@ -274,8 +274,8 @@ impl CopySet {
     /// The copy that serves if the primary is lost, and the scheduler chooses the one on this node.
     pub fn successor(&self, chosen: &NodeName, lost: &[NodeName]) -> Option<&DataCopy> {
         let is_elected = self.profile.election == Election::Newest;
-        let standbys = self.copies.iter().filter(|copy| copy.role == CopyRole::Standby && !lost.contains(&copy.node));
-        let newest = standbys.filter(|_| is_elected).min_by_key(|copy| (copy.loss(), copy.node != *chosen));
+        let replicas = self.copies.iter().filter(|copy| copy.role == CopyRole::Replica && !lost.contains(&copy.node));
+        let newest = replicas.filter(|_| is_elected).min_by_key(|copy| (copy.loss(), copy.node != *chosen));
         newest.or_else(|| self.copy(chosen))
     }
 }

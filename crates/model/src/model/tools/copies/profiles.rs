@@ -11,7 +11,7 @@ use super::{CommitWait, CopyState};
 use crate::model::tools::known_agents::{DatabaseKind, KnownAgent};
 use crate::model::values::state_macros::states;
 use InstanceChange::{
-    Failover, FirstPromotion, LoneStop, PrimaryLoss, Restart, StandbyLoss, StandbyStart, StandbyStop, Stop, Switchover,
+    Failover, FirstPromotion, LoneStop, PrimaryLoss, ReplicaLoss, ReplicaStart, ReplicaStop, Restart, Stop, Switchover,
 };
 use SignSource::{Attribute, CheckLevel, ExitReason, Parameter, Property, Score, ScoreWhileAway};
 use SignTest::{Contains, Is, Missing, Negative, Positive, True};
@@ -20,7 +20,7 @@ use SignTest::{Contains, Is, Missing, Negative, Positive, True};
 pub struct CopyProfile {
     pub program: &'static str,
     defaults: &'static [(&'static str, &'static str)],
-    /// What the CIB tells about a standby. The first sign that is there counts.
+    /// What the CIB tells about a replica. The first sign that is there counts.
     pub(crate) signs: &'static [Sign],
     /// The same for a copy that does not run.
     pub(crate) stopped_signs: &'static [Sign],
@@ -28,7 +28,7 @@ pub struct CopyProfile {
     pub(crate) last_primary: Marks,
     /// What keeps the agent from promoting any other copy first.
     pub(crate) no_first_promotion: Marks,
-    /// What shows that a standby gets its score only when the primary is gone.
+    /// What shows that a replica gets its score only when the primary is gone.
     pub(crate) late_score: Marks,
     /// The parameters that list the nodes with a copy.
     pub(crate) members: &'static [&'static str],
@@ -42,14 +42,14 @@ pub struct CopyProfile {
     /// The file that keeps the agent from starting a copy which has been the primary.
     pub(super) lock_file: Option<&'static str>,
     pub election: Election,
-    /// The changes that keep all writes which the standbys have, and after which each instance can return.
+    /// The changes that keep all writes which the replicas have, and after which each instance can return.
     pub(crate) safe: &'static [InstanceChange],
     /// Those after which the primary needs its repair.
     pub(crate) leaves_old_primary: &'static [InstanceChange],
-    /// The maker's takeover, where a move or a standby is none.
+    /// The maker's takeover, where a move or a node's standby is none.
     pub(crate) procedure: &'static [ProfileStep],
     pub(crate) commits: CommitRule,
-    /// Whether the probe of a standby fails after a crash of its node. The agent then recovers it.
+    /// Whether the probe of a replica fails after a crash of its node. The agent then recovers it.
     pub fails_after_crash: bool,
     /// `None`: a primary that was lost follows by itself when it is back.
     pub repair: Option<OldPrimaryRepair>,
@@ -66,7 +66,7 @@ pub enum Election {
     ByScore,
     /// The same, but only a start sets a score, which ignores the data.
     ByStart,
-    /// The agent passes a promotion on to the standby with the most data.
+    /// The agent passes a promotion on to the replica with the most data.
     Newest,
     /// All take writes, and a promotion fetches the data first.
     All,
@@ -75,11 +75,11 @@ pub enum Election {
 /// What a commit needs of the other copies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CommitRule {
-    /// As many standbys as this setting says, however long that takes.
-    Standbys {
+    /// As many replicas as this setting says, however long that takes.
+    Replicas {
         setting: &'static str,
     },
-    /// What its agent sets, which drops a standby that is gone.
+    /// What its agent sets, which drops a replica that is gone.
     ByAgent,
     Majority,
 }
@@ -223,9 +223,9 @@ const PAF: CopyProfile = CopyProfile {
     stopped_question: PAF_CONTROL_DATA,
     control_question: PAF_CONTROL_DATA,
     election: Election::Newest,
-    safe: &[Switchover, Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    safe: &[Switchover, Restart, Stop, LoneStop, FirstPromotion, ReplicaStop, ReplicaLoss, ReplicaStart],
     leaves_old_primary: &[Failover],
-    commits: CommitRule::Standbys { setting: "synchronous_standby_names" },
+    commits: CommitRule::Replicas { setting: "synchronous_standby_names" },
     fails_after_crash: true,
     repair: Some(OldPrimaryRepair {
         need: "rewound or rebuilt",
@@ -279,7 +279,7 @@ const PGSQL: CopyProfile = CopyProfile {
     last_primary: &[(DATA_STATUS, Is("LATEST"))],
     no_first_promotion: &[(DATA_STATUS, Is("DISCONNECT"))],
     late_score: &[(Parameter("rep_mode"), Is("async")), (DATA_STATUS, Is("STREAMING|ASYNC")), (Score, Negative)],
-    safe: &[LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    safe: &[LoneStop, FirstPromotion, ReplicaStop, ReplicaLoss, ReplicaStart],
     // The agent removes its lock file only if it demotes the last instance.
     leaves_old_primary: &[Switchover, Restart, Stop, Failover, PrimaryLoss],
     repair: Some(OldPrimaryRepair {
@@ -312,8 +312,8 @@ const REDIS: CopyProfile = CopyProfile {
     last_primary: &[(Property("{id}_REPL_INFO"), Is("{node}"))],
     no_first_promotion: &[(Parameter("wait_last_known_master"), True)],
     election: Election::ByStart,
-    safe: &[Switchover, Failover, Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
-    commits: CommitRule::Standbys { setting: "min-replicas-to-write" },
+    safe: &[Switchover, Failover, Restart, Stop, LoneStop, FirstPromotion, ReplicaStop, ReplicaLoss, ReplicaStart],
+    commits: CommitRule::Replicas { setting: "min-replicas-to-write" },
     may_not_save: true,
     ..UNKNOWN
 };
@@ -328,7 +328,7 @@ const GALERA: CopyProfile = CopyProfile {
     members: &["wsrep_cluster_address", "cluster_host_map"],
     question: &["galera", "{user}", "{client_binary}", "{socket}"],
     election: Election::All,
-    safe: &[Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    safe: &[Restart, Stop, LoneStop, FirstPromotion, ReplicaStop, ReplicaLoss, ReplicaStart],
     commits: CommitRule::Majority,
     ..UNKNOWN
 };
@@ -449,7 +449,7 @@ impl CopyProfile {
 }
 
 states! {
-    /// A kind of change. Where all instances write, one that leaves or joins the others counts as a standby.
+    /// A kind of change. Where all instances write, one that leaves or joins the others counts as a replica.
     InstanceChange {
         /// The primary is demoted, and another instance is promoted.
         Switchover = "a switchover",
@@ -467,11 +467,11 @@ states! {
         FirstPromotion = "a promotion",
         /// An instance is promoted beside the primary.
         SecondPrimary = "a second primary",
-        /// A standby stops.
-        StandbyStop = "a stop of an instance",
-        /// A standby is lost.
-        StandbyLoss = "the loss of an instance",
-        /// A standby starts.
-        StandbyStart = "a start of an instance",
+        /// A replica stops.
+        ReplicaStop = "a stop of an instance",
+        /// A replica is lost.
+        ReplicaLoss = "the loss of an instance",
+        /// A replica starts.
+        ReplicaStart = "a start of an instance",
     }
 }

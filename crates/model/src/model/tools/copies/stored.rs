@@ -87,7 +87,7 @@ impl<'c> ConfiguredDatabase<'c> {
         fill(text, |name| match self.primitive.parameter(name).filter(|value| !value.is_empty()) {
             _ if name == "id" => self.primitive.id().to_owned(),
             Some(value) => value.to_owned(),
-            None => self.profile.default_of(name).map(|text| self.filled(text)).unwrap_or_default(),
+            None => self.profile.default_of(name).map_or_default(|text| self.filled(text)),
         })
     }
 }

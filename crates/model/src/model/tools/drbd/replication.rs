@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::model::tools::tool_value::ToolValue;
 use crate::model::values::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::values::ids::{DrbdName, NodeName};
+use crate::model::values::progress::Progress;
 use crate::model::values::state_macros::named_states;
 use crate::model::values::text::Text;
 
@@ -12,6 +14,8 @@ use crate::model::values::text::Text;
 pub struct DrbdStatus {
     /// The resources, by name.
     pub resources: BTreeMap<DrbdName, DrbdResource>,
+    /// The states that are passing or a trouble.
+    pub values: Vec<ToolValue>,
 }
 
 /// A DRBD resource on one node.
@@ -138,8 +142,8 @@ pub struct PeerVolume {
     pub client: Option<bool>,
     /// Why the resync is paused, in DRBD's words; empty: not paused; `None`: unknown.
     pub resync_suspended: Option<Vec<Text>>,
-    /// The progress of a resync or verify, in hundredths of a percent, 0 to 10000.
-    pub done: Option<u16>,
+    /// The progress of a resync or verify, 0 to 10000.
+    pub done: Option<Progress>,
     /// The data out of sync, in KiB.
     pub out_of_sync_kib: Option<u64>,
     /// The rate of the resync from DRBD, in KiB/s.
@@ -386,7 +390,7 @@ mod tests {
     use super::*;
 
     fn store(resource: DrbdResource) -> DrbdStatus {
-        DrbdStatus { resources: BTreeMap::from([(DrbdName::new("store"), resource)]) }
+        DrbdStatus { resources: BTreeMap::from([(DrbdName::new("store"), resource)]), values: Vec::new() }
     }
 
     fn synced(volume: PeerVolume) -> DrbdStatus {
@@ -396,7 +400,12 @@ mod tests {
 
     fn syncing(done: u16, eta: Option<u64>) -> DrbdStatus {
         let replication = Some(Replication::SyncTarget);
-        synced(PeerVolume { replication, done: Some(done), eta_s: eta, ..PeerVolume::default() })
+        synced(PeerVolume {
+            replication,
+            done: Some(Progress::from_hundredths(done)),
+            eta_s: eta,
+            ..PeerVolume::default()
+        })
     }
 
     #[test]
@@ -413,7 +422,7 @@ mod tests {
         status.update(syncing(5000, Some(30)));
         status.update(syncing(6000, None));
         let volume = |status: &DrbdStatus| status.resources[&DrbdName::new("store")].peers[&1].volumes[&0].clone();
-        assert_eq!((volume(&status).done, volume(&status).eta_s), (Some(6000), None));
+        assert_eq!((volume(&status).done, volume(&status).eta_s), (Some(Progress::from_hundredths(6000)), None));
         status.update(synced(PeerVolume { replication: Some(Replication::Established), ..PeerVolume::default() }));
         assert_eq!(volume(&status).done, None);
     }

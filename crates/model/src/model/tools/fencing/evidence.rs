@@ -278,7 +278,7 @@ impl DeviceTarget {
         self.stored.refutation.filter(|_| !self.is_recorded())
     }
 
-    /// The device with its state by the configuration. [`Cluster::device_states`] also knows the fencings.
+    /// The device with its state by the configuration. It knows nothing of the fencings.
     pub fn judged(self, identities: &Identities) -> NodeDevice {
         let state = match (self.refutation(), self.stored.failed_call) {
             (Some(refutation), _) => DeviceState::Refuted(refutation),

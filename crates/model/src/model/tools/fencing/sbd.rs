@@ -78,7 +78,7 @@ impl SbdObstacle {
 
     pub(crate) fn fix(&self) -> Fix {
         match self {
-            Self::LostDisks { user, paths } => paths.first().map(|path| restore_disk(user, path)).unwrap_or_default(),
+            Self::LostDisks { user, paths } => paths.first().map_or_default(|path| restore_disk(user, path)),
             Self::Timeout { device, parameter, msgwait_s, .. } => {
                 let timeout = format!("{}s", u64::from(*msgwait_s) * 3 / 2);
                 let command = argv!["crm_resource", "-r", device, "-p", parameter, "-v", timeout];

@@ -127,13 +127,13 @@ const FOLLOWS_BY_NOTICE: CloneNeed = notified(IfPromotable, "its replicas do not
 pub(super) const REPLICA_CLONE: &[CloneNeed] = &[FOLLOWS_BY_NOTICE];
 pub(super) const MARIADB_CLONE: &[CloneNeed] = &[refuses(Promotable, Always, Start, GENERIC_ERROR), FOLLOWS_BY_NOTICE];
 pub(super) const GALERA_CLONE: &[CloneNeed] = &[refuses(Promotable, Always, Start, NOT_CONFIGURED)];
-pub(super) const DB2_CLONE: &[CloneNeed] = &[notified(IfPromotable, "an old primary cannot rejoin as a standby")];
+pub(super) const DB2_CLONE: &[CloneNeed] = &[notified(IfPromotable, "an old primary cannot rejoin as a replica")];
 pub(super) const MSSQL_CLONE: &[CloneNeed] = &[refuses(Notify, Always, StartAndMonitor, NOT_CONFIGURED)];
 
 pub(super) const PGSQL_CLONE: &[CloneNeed] = &[
     refuses(Promotable, With("rep_mode", &["sync", "async"]), Start, NOT_CONFIGURED),
     refuses(NotPromotable, With("rep_mode", &["slave"]), Start, NOT_CONFIGURED),
-    notified(With("rep_mode", &["sync"]), "a standby that is ahead of a new primary goes unnoticed"),
+    notified(With("rep_mode", &["sync"]), "a replica that is ahead of a new primary goes unnoticed"),
 ];
 
 /// `pgsql_validate_all` runs before each operation.

@@ -109,7 +109,7 @@ fn has_only_fence_devices(resource: CibElement<'_>) -> bool {
 fn summary(element: CibElement<'_>, kind: ConfigKind) -> ElementSummary {
     match kind {
         ConfigKind::Primitive | ConfigKind::FenceDevice | ConfigKind::Template => {
-            let template = element.attribute("template").map(|id| format!("from template {id}")).unwrap_or_default();
+            let template = element.attribute("template").map_or_default(|id| format!("from template {id}"));
             ElementSummary {
                 text: spaced([element.agent_name(), template]),
                 worded: &["class", "provider", "type", "template"],
@@ -126,7 +126,7 @@ fn summary(element: CibElement<'_>, kind: ConfigKind) -> ElementSummary {
         ConfigKind::Ticket => sentences::ticket(element),
         ConfigKind::FenceLevel => sentences::fence_level(element),
         ConfigKind::Node => {
-            let node_type = element.attribute("type").map(|name| format!(", {name}")).unwrap_or_default();
+            let node_type = element.attribute("type").map_or_default(|name| format!(", {name}"));
             ElementSummary { text: format!("id {}{node_type}", element.id()), worded: &["uname", "type"] }
         }
         ConfigKind::Tag => ElementSummary { text: members(element).join(", "), worded: &["obj_ref"] },

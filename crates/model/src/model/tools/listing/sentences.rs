@@ -120,7 +120,7 @@ fn ordered_set(set: CibElement<'_>) -> String {
 
 pub(super) fn ticket(constraint: CibElement<'_>) -> ElementSummary {
     let subject = in_role(&subjects(constraint), constraint.attribute("rsc-role"));
-    let loss = constraint.attribute("loss-policy").map(|policy| format!("; on its loss: {policy}")).unwrap_or_default();
+    let loss = constraint.attribute("loss-policy").map_or_default(|policy| format!("; on its loss: {policy}"));
     let text = format!("{subject} needs ticket {}{loss}", constraint.get("ticket"));
     ElementSummary { text, worded: &["rsc", "rsc-role", "ticket", "loss-policy", "resource_set"] }
 }

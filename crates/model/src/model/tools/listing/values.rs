@@ -76,7 +76,7 @@ impl ConfigValue {
 
     /// `parameter ip = 10.0.0.9 if site eq west`.
     pub(crate) fn description(&self) -> String {
-        let condition = self.condition.as_ref().map(|condition| format!(" if {condition}")).unwrap_or_default();
+        let condition = self.condition.as_ref().map_or_default(|condition| format!(" if {condition}"));
         format!("{} {}{}{}{condition}", self.kind, self.name, self.separator(), self.shown())
     }
 

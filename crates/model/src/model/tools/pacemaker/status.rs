@@ -7,6 +7,8 @@ use serde::Serialize;
 
 use super::member::{Member, NodeKind};
 use super::resource::{Item, Primitive};
+use super::tickets::TicketStates;
+use crate::model::tools::tool_value::ToolValue;
 use crate::model::values::ids::{Count, NodeName, ResourceId};
 use crate::model::values::state_macros::{named_states, states};
 use crate::model::values::text::Text;
@@ -46,6 +48,16 @@ pub struct PacemakerStatus {
     pub monitored: BTreeSet<(ResourceId, NodeName)>,
     /// The last operations of each resource on each node.
     pub operations: Vec<CompletedOperation>,
+    /// The operations that have no result yet.
+    pub running_operations: Vec<RunningOperation>,
+    /// The resources whose target role has the mark of a temporary stop.
+    pub temporary_stops: Vec<ResourceId>,
+    /// How many resources it counts, but does not list.
+    pub unlisted_resources: usize,
+    /// `None`: they are unreadable.
+    pub tickets: Option<TicketStates>,
+    /// The states that are passing or a trouble.
+    pub values: Vec<ToolValue>,
 }
 
 /// The history has no start times. An attempt that tries several devices, each until its timeout, ends within this time.

@@ -10,6 +10,7 @@
 
 mod pause;
 mod phrases;
+mod verdict;
 
 use std::borrow::Cow;
 
@@ -18,6 +19,7 @@ use serde::{Serialize, Serializer};
 use super::state_macros::states;
 pub use pause::WritePause;
 pub use phrases::{ClaimWord, REBOOT_TITLE};
+pub use verdict::Verdict;
 
 states! {
     /// What is claimed.
@@ -134,16 +136,6 @@ impl ClaimStanding {
         }
     }
 
-    /// The numbers of monitoring plugins.
-    pub fn exit_code(self) -> u8 {
-        match self {
-            Self::Shown | Self::Accepted | Self::NotChecked | Self::Withheld => 0,
-            Self::Flawed | Self::Doubted => 1,
-            Self::Refuted => 2,
-            Self::Unknown => 3,
-        }
-    }
-
     fn is_limit(self) -> bool {
         matches!(self, Self::Accepted | Self::NotChecked | Self::Flawed)
     }
@@ -220,10 +212,6 @@ impl Claim {
 
     pub fn standing(&self) -> ClaimStanding {
         self.evidence.iter().map(|own| own.standing).max().unwrap_or(ClaimStanding::Unknown)
-    }
-
-    pub fn exit_code(&self) -> u8 {
-        self.standing().exit_code()
     }
 
     /// The first of the worst evidence that forbids the word. "No" and "nothing" allow no limit.

@@ -83,7 +83,7 @@ impl Claim {
     pub fn statement_with(&self, word: ClaimWord<'_>, rest: &str) -> String {
         match self.phrase(word) {
             Some(phrase) => format!("{phrase}{rest}{}", self.clauses()),
-            None => self.objection().map(super::ClaimEvidence::description).unwrap_or_default(),
+            None => self.objection().map_or_default(super::ClaimEvidence::description),
         }
     }
 

@@ -101,7 +101,7 @@ fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<ConnectionLine
         let verify = from_left.iter().all(|resync| resync.verify);
         let what = if verify { "verify" } else { "resync" };
         let word = match (from_left.len(), first.done) {
-            (1, Some(done)) => format!("{what} {}", units::percent(done)),
+            (1, Some(done)) => format!("{what} {done}"),
             (1, None) => what.to_owned(),
             (many, _) => format!("{what} of {many} volumes"),
         };
@@ -234,8 +234,7 @@ fn agree(a: &Replication, b: &Replication) -> bool {
 
 /// The progress of a resync or verify, in one line.
 pub(super) fn progress(context: &PageContext<'_>, volume: u32, resync: &Resync) -> Line {
-    let done =
-        resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{} done", units::percent(done)));
+    let done = resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{done} done"));
     let mut parts = vec![(Tone::Plain, done)];
     parts.extend(resync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
     if resync.is_paused() {

@@ -95,7 +95,7 @@ impl<K: Ord + Clone> CibEntries<K> {
                 if number == self.places.len() {
                     self.places.push(EntryPlace { section: name, content: Vec::new(), keys: Vec::new() });
                 }
-                for key in content.element().map(|_| keys_of(inner)).unwrap_or_default() {
+                for key in content.element().map_or_default(|_| keys_of(inner)) {
                     self.by_key.entry(key.clone()).or_default().insert(number);
                     self.places[number].keys.push(key);
                 }

@@ -124,7 +124,7 @@ impl<'c> Places<'c> {
         };
         let before = &siblings[..siblings.partition_point(|sibling| sibling.position < element.position)];
         PlacedElement {
-            parent: element.parent().map(path_of).unwrap_or_default(),
+            parent: element.parent().map_or_default(path_of),
             position: before.len(),
             after: before.iter().copied().rfind(|sibling| !sibling.name().is_empty()).map(ElementKey::of),
             element: CibBranch::of(element),

@@ -34,7 +34,7 @@ pub struct CopyMarks {
     pub last_primaries: BTreeSet<NodeName>,
     /// The nodes whose copies the agent does not promote.
     pub vetoed: BTreeSet<NodeName>,
-    /// What the agent sets for a standby that it does not promote, until that follows a primary. `None`: its scores decide.
+    /// What the agent sets for a replica that it does not promote, until that follows a primary. `None`: its scores decide.
     pub veto: Option<VetoAttribute>,
 }
 
@@ -50,11 +50,11 @@ pub struct VetoAttribute {
 pub struct ControlData {
     /// Whether it has run as a primary, and was not shut down since.
     pub is_open_primary: bool,
-    /// The same as a standby.
-    pub is_open_standby: bool,
+    /// The same as a replica.
+    pub is_open_replica: bool,
     /// Whether a server runs on it.
     pub is_running: bool,
-    /// `None`: a base backup that was never started. That of a standby can lag behind the log that it has received.
+    /// `None`: a base backup that was never started. That of a replica can lag behind the log that it has received.
     pub timeline: Option<u32>,
     /// Whether the lock file of its agent is there.
     pub is_locked: bool,
@@ -170,7 +170,7 @@ impl<'a> StoredCopies<'a> {
 
     pub fn has_crashed(&self, node: &NodeName) -> bool {
         self.control(node)
-            .is_some_and(|control| (control.is_open_primary || control.is_open_standby) && !control.is_running)
+            .is_some_and(|control| (control.is_open_primary || control.is_open_replica) && !control.is_running)
     }
 
     fn timeline(&self, node: &NodeName) -> Option<u32> {
@@ -197,7 +197,7 @@ impl<'a> StoredCopies<'a> {
 
     fn unread(&self, nodes: &[&NodeName]) -> String {
         let why = nodes.iter().find_map(|node| self.disks.get(node)?.control.get(self.name)?.as_ref().err());
-        let why = why.map(|why| format!(" ({why})")).unwrap_or_default();
+        let why = why.map_or_default(|why| format!(" ({why})"));
         format!("the copy on {} may be newer, and was not read{why}", joined(nodes, " or "))
     }
 }
