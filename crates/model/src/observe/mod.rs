@@ -1,6 +1,6 @@
 //! From bytes to observations: the watchers on the nodes, their frames, and the meaning of errors.
 //!
-//! Pure: bytes and times in, [`Observation`]s out. Unreadable data becomes an observation too.
+//! Pure: bytes and times in, observations out. Unreadable data becomes an observation too.
 //!
 //! - **`secrecy.rs` decides what is secret**: by the name, by the agent's metadata, and by the text
 //!   (the layer `secrets`). The history also masks on the node, with the coarser pattern of `parsers/src/history.rs`.

@@ -18,7 +18,7 @@ pub(super) enum DeferredCancel {
 }
 
 impl Execution {
-    /// Cancels as soon as it is safe. No effect while [`super::progress::ExecutionProgress::cancel_leaves`] is `None`.
+    /// Cancels as soon as it is safe. No effect while `cancel_leaves` of its progress is `None`.
     pub fn cancel(&mut self, situation: Situation<'_>) -> Vec<ExecutionOrder> {
         let mut orders = Vec::new();
         if self.deferred_result().is_some() {

@@ -3,6 +3,9 @@
 //! A failing tool invalidates its earlier data. So does a silence of 6 s once the node is back, because it may have
 //! been fenced. Each watcher has its own freshness: with old DRBD data, a node can still be the source of the status.
 
+mod member_names;
+mod tool_failures;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -10,13 +13,12 @@ use super::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed, Fre
 use super::machine::{MachineFact, MachineReport, MachineUpdate};
 use super::observation::{CibHeader, DrbdMode, Identity, KernelMismatch, Observation, Observed, TotemTimers};
 use super::status_refresh::MAX_HOLD;
-use crate::model::tools::corosync::{Latencies, Link, QuorumStatus, ReachablePeers, Voter};
+use crate::model::tools::corosync::{Latencies, Link, QuorumStatus, ReachablePeers};
 use crate::model::tools::drbd::replication::{DrbdPolicies, DrbdStatus};
 use crate::model::tools::drbd::split::CopyReport;
 use crate::model::tools::pacemaker::config::{ClusterOption, Location, NodeAttribute, Relations};
 use crate::model::tools::pacemaker::status::{PacemakerStatus, RunningOperation};
-use crate::model::values::bounds::TOOLS;
-use crate::model::values::ids::{DrbdName, NodeId, NodeName, RingId};
+use crate::model::values::ids::{DrbdName, NodeId, NodeName};
 use crate::model::values::text::Text;
 use crate::wire::Stamp;
 
@@ -145,12 +147,6 @@ const UNREADABLE_SHOWN: core::time::Duration = core::time::Duration::from_secs(1
 
 /// How many latency averages are kept.
 const TRAIL_LENGTH: usize = 60;
-
-/// What Corosync has printed for a member, without the scope of an IPv6 address, which differs at each call.
-fn printed_name(voter: &Voter) -> Option<(NodeId, NodeName)> {
-    let name = voter.name.split('%').next().filter(|name| !name.is_empty())?;
-    Some((voter.id, NodeName::new(name)))
-}
 
 impl View {
     /// A node without data.
@@ -353,7 +349,7 @@ impl View {
                 store(&mut self.latency, latencies.clone(), at);
             }
             Observed::Quorum(quorum) => {
-                self.printed_names = quorum.members.iter().filter_map(printed_name).collect();
+                self.printed_names = quorum.members.iter().filter_map(member_names::printed_name).collect();
                 store(&mut self.quorum, quorum.clone(), at);
             }
             Observed::Constraints { locations, relations } => {
@@ -386,25 +382,6 @@ impl View {
         if was_collected || self.pacemaker.as_ref().is_some_and(|stamped| stamped.since == at) {
             self.looked = Some(at.before(took));
         }
-    }
-
-    fn take_failure(&mut self, feed: Feed, tool: &Text, kind: &Text, error: &ConnectionError, at: Stamp) {
-        let key = (feed, tool.clone());
-        if self.failing.len() >= TOOLS && !self.failing.contains_key(&key) {
-            let message = format!("more than {TOOLS} failing tools: the rest ignored");
-            self.unreadable.insert(feed, Stamped { value: Text::from(message), since: at });
-            return;
-        }
-        let new = || ToolFailure { value: error.clone(), since: at, missing_frames: BTreeSet::new() };
-        let failing = self.failing.entry(key).or_insert_with(new);
-        if failing.value != *error {
-            (failing.value, failing.since) = (error.clone(), at);
-        }
-        if failing.missing_frames.len() < TOOLS {
-            failing.missing_frames.insert(kind.clone());
-        }
-        self.forget(kind);
-        self.propagate_denied();
     }
 
     fn take_clock(&mut self, ahead: i64, at: Stamp) {
@@ -448,76 +425,6 @@ impl View {
         ));
     }
 
-    /// The names by node id that this node knows: its own host name, then those of Pacemaker, which count more.
-    pub(in crate::model) fn names_by_id(&self) -> impl Iterator<Item = (NodeId, &NodeName)> {
-        let own = self.quorum.as_ref().and_then(|quorum| quorum.value.local).zip(self.host.as_ref());
-        let members =
-            self.status().into_iter().flat_map(|status| &status.members).filter(|member| !member.name.is_empty());
-        own.into_iter().chain(members.filter_map(|member| Some((member.id?, &member.name))))
-    }
-
-    /// The names by node id that its Pacemaker reports, with the ring for which they hold.
-    pub(in crate::model) fn pacemaker_names(&self) -> Option<(RingId, BTreeMap<NodeId, NodeName>)> {
-        let quorum = &self.quorum.as_ref()?.value;
-        let own = quorum.local.zip(self.identity.as_ref().and_then(|identity| identity.name.clone()));
-        let members = self.status().into_iter().flat_map(|status| &status.members);
-        let members = members.filter_map(|member| Some((member.id?, member.name.clone())));
-        let members = members.filter(|(_, name)| !name.is_empty());
-        Some((quorum.ring.clone()?, members.chain(own).collect()))
-    }
-
-    /// A member's name or address as Corosync prints it, or else its node name. Scripts and time series get this one, because
-    /// it does not depend on whether Pacemaker runs.
-    pub fn corosync_name<'a>(&'a self, voter: &'a Voter) -> &'a NodeName {
-        self.printed_names.get(&voter.id).unwrap_or(&voter.name)
-    }
-
-    /// Names the members as Pacemaker does in the same ring. `others` serve for those that Corosync prints without a name.
-    /// Returns whether it renamed any.
-    pub(in crate::model) fn name_members(
-        &mut self,
-        by_ring: &[(RingId, BTreeMap<NodeId, NodeName>)],
-        others: &BTreeMap<NodeId, NodeName>,
-    ) -> bool {
-        // Another cluster can have the same ring id, but does not know this node under its name.
-        let own = self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or(self.host.as_ref());
-        let Some(quorum) = self.quorum.as_mut().map(|quorum| &mut quorum.value) else { return false };
-        let is_own = |(ring, names): &&(RingId, BTreeMap<NodeId, NodeName>)| {
-            Some(ring) == quorum.ring.as_ref() && quorum.local.is_some_and(|id| own.is_some() && names.get(&id) == own)
-        };
-        for (_, names) in by_ring.iter().filter(is_own) {
-            self.member_names.extend(names.clone());
-        }
-        let mut has_named = false;
-        for voter in &mut quorum.members {
-            let unknown = NodeName::new(&format!("node {}", voter.id));
-            // The scope of an IPv6 address differs at each call.
-            let is_nameless = voter.name.is_empty() || voter.name == unknown || voter.name.contains('%');
-            let name = match self.member_names.get(&voter.id) {
-                Some(name) => name.clone(),
-                None if is_nameless => others.get(&voter.id).cloned().unwrap_or(unknown),
-                None => continue,
-            };
-            has_named |= name != voter.name;
-            voter.name = name;
-        }
-        has_named
-    }
-
-    /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then
-    /// reports no connection (102), as if Pacemaker was stopped.
-    fn propagate_denied(&mut self) {
-        let refused = |failing: &ToolFailure| failing.value.kind == ConnectionErrorKind::Denied;
-        let denied = self.failing.iter().find(|((feed, _), failure)| *feed == Feed::Pacemaker && refused(failure));
-        let Some(hint) = denied.map(|(_, failure)| failure.value.hint.clone()) else { return };
-        for ((feed, _), failure) in &mut self.failing {
-            if *feed == Feed::Pacemaker && failure.value.kind == ConnectionErrorKind::NotRunning {
-                failure.value.kind = ConnectionErrorKind::Denied;
-                failure.value.hint.clone_from(&hint);
-            }
-        }
-    }
-
     /// Drops unreadable output when complete new data arrives.
     fn clear_unreadable(&mut self, observed: &Observed, at: Stamp) {
         match observed {
@@ -536,14 +443,6 @@ impl View {
         };
     }
 
-    /// Marks tools as working again: `is_recovered` selects them by tool and kind of frame.
-    fn clear_failures(&mut self, feed: Feed, is_recovered: impl Fn(&str, &str) -> bool) {
-        self.failing.retain(|(tool_feed, tool), failing| {
-            failing.missing_frames.retain(|kind| *tool_feed != feed || !is_recovered(tool, kind));
-            !failing.missing_frames.is_empty()
-        });
-    }
-
     /// Drops the data of feeds without recent updates. The node may have been fenced since, and the start of a feed
     /// must not make its old data look current.
     fn forget_silent(&mut self, at: Stamp) {
@@ -558,18 +457,6 @@ impl View {
                 }
                 Feed::Drbd => self.drbd = None,
             }
-        }
-    }
-
-    /// Drops the data of a failing tool, so that it does not look current.
-    fn forget(&mut self, kind: &str) {
-        match kind {
-            "quorum" => self.quorum = None,
-            "links" => self.links = None,
-            "reach" => self.reach = None,
-            "latency" => self.latency = None,
-            "poll" | "status" | "now" => self.drbd = None,
-            _ => {}
         }
     }
 

@@ -189,7 +189,7 @@ impl<'c> CibElement<'c> {
         all
     }
 
-    /// The [usual](Resolution::usual) setting of each name, in the order in which they are written.
+    /// The usual setting of each name, in the order in which they are written.
     pub fn usual_settings(self, kind: SetKind) -> Vec<CibSetting<'c>> {
         as_written(self.resolve_all(kind).values().filter_map(Resolution::usual).collect())
     }
