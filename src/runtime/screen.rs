@@ -7,7 +7,6 @@ use std::io::{self};
 use std::sync::Arc;
 
 use crossterm::event::Event as Raw;
-use futures_util::StreamExt as _;
 use tokio::sync::mpsc;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 

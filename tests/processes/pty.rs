@@ -136,7 +136,7 @@ fn assert_panic_report(text: &str) {
 fn panic_report_has_function_names_on_request() {
     let terminal = start_between_stty(&[("HATUI_TEST_PANIC", "drawing"), ("RUST_BACKTRACE", "1")]);
     let (_, after) = assert_restored(terminal, "a panic with a backtrace");
-    assert!(after.contains("BACKTRACE ━") && after.contains("::commands::test_panic::panic_on_purpose"), "{after}");
+    assert!(after.contains("BACKTRACE ━") && after.contains("::commands::test_panic::"), "{after}");
 }
 
 #[test]

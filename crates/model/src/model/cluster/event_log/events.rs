@@ -175,7 +175,7 @@ fn order(key: &FactKey, fact: &Fact) -> u8 {
 
 /// The severity of a state, without its history.
 pub(in crate::model) fn severity(key: &FactKey, fact: &Fact) -> Severity {
-    word_changed(key, false, Some(&fact.to_string())).map_or(Info, |(.., severity)| severity)
+    changed(key, None, Some(fact)).first().map_or(Info, |(.., severity)| *severity)
 }
 
 /// The key and state of a fact between two nodes, equal for both ends: the ends of a resync use different words.
