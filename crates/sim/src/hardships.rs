@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Sim;
 use super::answers::{ToolOutput, split_command};
 use super::pacemaker::status::{AgentTask, Ix};
-use super::world::World;
+use super::world::{SimEvent, World};
 use crate::wire::Argv;
 
 pub(super) const SUDO_REFUSAL: &str = "sudo: a password is required\n";
@@ -21,6 +21,8 @@ pub(super) struct Hardships {
     pub(super) lifetimes: BTreeMap<(Ix, String), Duration>,
     /// The nodes whose server passes its monitor, and fails each request.
     pub(super) failing_servers: BTreeSet<Ix>,
+    /// The DRBD resources whose network is down, by their names.
+    pub(super) cut_replications: BTreeSet<String>,
     hung_tools: BTreeSet<(Ix, String)>,
     pub(super) hung_logins: BTreeSet<Ix>,
     pub(super) late_nodes: BTreeSet<Ix>,
@@ -56,6 +58,12 @@ impl Sim {
     /// The server on a node fails each request although it passes its monitor, or works again.
     pub fn fail_requests(&mut self, node: usize, fails: bool) {
         set_member(&mut self.world.hardships.failing_servers, node, fails);
+    }
+
+    /// The network of a DRBD resource fails, while that of Corosync works.
+    pub fn cut_replication_link(&mut self, volume: usize) {
+        self.world.hardships.cut_replications.insert(self.world.disks[volume].spec.name.clone());
+        self.world.soon(1500, SimEvent::DrbdConnect(volume));
     }
 
     /// A tool on a node hangs, or works again. The watcher that has called it still beats.

@@ -31,12 +31,22 @@ pub struct FencingTruth {
     pub was_powered: bool,
 }
 
+/// The role of a primitive on a node, as `crm_mon` would name it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RoleTruth {
+    pub node: usize,
+    pub resource: String,
+    pub role: &'static str,
+}
+
 /// What a ring has recorded. A crash or the loss of a node enters it only when the cluster notices.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RingTruth {
     pub members: BTreeSet<usize>,
     pub dc: Option<usize>,
     pub has_quorum: bool,
+    /// The nodes that must be fenced.
+    pub unclean: BTreeSet<usize>,
     /// The ids of the location constraints.
     pub locations: BTreeSet<String>,
     /// By the id of each top-level resource that has clients.
@@ -103,6 +113,7 @@ impl Sim {
                 members: ring.members.clone(),
                 dc: ring.dc,
                 has_quorum: ring.quorate,
+                unclean: ring.status.nodes.iter().filter(|(_, status)| status.unclean).map(|(node, _)| *node).collect(),
                 locations: locations.map(|location| location.id().to_owned()).collect(),
                 services: services(&ring.configuration).map(recorded).collect(),
             });
@@ -135,6 +146,23 @@ impl Sim {
                 && machine.qdevice == self.world.scenario.qdevice,
             serves: serving.map(|(id, _)| id.clone()).collect(),
         }
+    }
+
+    /// The role of each primitive that is active on a node.
+    pub fn role_truths(&self) -> BTreeSet<RoleTruth> {
+        let mut roles = BTreeSet::new();
+        for (node, machine) in self.world.machines.iter().enumerate() {
+            for (resource, instance) in machine.lrm.iter().filter(|(_, instance)| instance.is_active()) {
+                let role = instance.pending.and_then(AgentTask::pending_role).unwrap_or(instance.role.name());
+                roles.insert(RoleTruth { node, resource: resource.clone(), role });
+            }
+        }
+        roles
+    }
+
+    /// Whether the network keeps a node from the others.
+    pub fn is_split(&self) -> bool {
+        !self.world.isolated.is_empty()
     }
 
     /// All fencings so far, oldest first.

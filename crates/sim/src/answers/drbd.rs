@@ -78,7 +78,9 @@ fn connection_key(disk: &SimDrbd, peer: usize) -> String {
 /// The replication state on one end.
 pub(in super::super) fn replication(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
     let Some(resync) = disk.resync(end, peer) else {
-        return if disk.connected(end, peer) { "Established" } else { "Off" };
+        // An end reports a dead peer as it was, until it notices the loss.
+        let is_established = disk.connected(end, peer) || (disk.sees(end, peer) && !disk.copies[peer].up);
+        return if is_established { "Established" } else { "Off" };
     };
     let states = match resync {
         SimResync { verify: true, .. } => ["VerifyS", "VerifyT"],
@@ -122,7 +124,8 @@ fn out_of_sync(disk: &SimDrbd, end: usize, peer: usize) -> u64 {
 }
 
 pub(in super::super) fn peer_role(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {
-    if disk.sees(end, peer) { role(disk.copies[peer].primary) } else { "Unknown" }
+    let copy = &disk.copies[peer];
+    if disk.sees(end, peer) { role(copy.primary || (copy.crashed && !copy.up)) } else { "Unknown" }
 }
 
 pub(in super::super) fn peer_disk(disk: &SimDrbd, end: usize, peer: usize) -> &'static str {

@@ -43,6 +43,10 @@ pub struct CopyTruth {
     pub may_write: bool,
     /// The nodes that it is connected to.
     pub connected: Vec<usize>,
+    /// The nodes that it counts as connected. A lost one stays among them until the next check of the connection.
+    pub sees: Vec<usize>,
+    /// It has writes that a peer may lack.
+    pub is_ahead: bool,
     /// It is the source or the target of a resync.
     pub is_resyncing: bool,
     /// It does not try to reach one of its peers.
@@ -147,6 +151,8 @@ impl World {
             is_mounted_by_hand: copy.is_mounted_by_hand,
             may_write: self.may_write(index, end),
             connected: disk.reached_by(end).map(|peer| disk.copies[peer].node).collect(),
+            sees: disk.seen_by(end).map(|peer| disk.copies[peer].node).collect(),
+            is_ahead: copy.peers.iter().any(|peer| peer.ahead > 0),
             is_resyncing: disk.others(end).any(|peer| disk.resync(end, peer).is_some_and(|resync| !resync.verify)),
             is_standalone: copy.is_standalone(),
             quorum_is_overridden: copy.quorum_in_file == QuorumOptions::SwitchedOff

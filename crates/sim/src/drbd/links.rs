@@ -54,7 +54,8 @@ impl World {
     pub(crate) fn is_replication_link_up(&self, disk: &SimDrbd, pair: [usize; 2]) -> bool {
         let copies = pair.map(|end| &disk.copies[end]);
         let alive = copies.iter().all(|copy| copy.up && self.machines[copy.node].runs());
-        alive && self.isolated.contains(&copies[0].node) == self.isolated.contains(&copies[1].node)
+        let is_cut = self.hardships.cut_replications.contains(&disk.spec.name);
+        alive && !is_cut && self.isolated.contains(&copies[0].node) == self.isolated.contains(&copies[1].node)
     }
 
     /// Checks the connections between the ends of a disk, and compares the data of those that meet.

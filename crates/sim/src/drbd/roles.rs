@@ -128,7 +128,9 @@ impl World {
 
     /// `drbdadm primary`, with the checks of `drbd_set_role` in their order.
     pub(crate) fn promote(&mut self, index: usize, end: usize, how: Promotion) -> Result<(), DrbdError> {
-        if !self.disk(index).is_lenient() {
+        // DRBD asks a Primary that it still counts as connected, and so notices its death.
+        let disk = self.disk(index);
+        if !disk.is_lenient() || disk.seen_by(end).any(|peer| !disk.copies[peer].up) {
             self.check_drbd_connection(index);
         }
         let disk = &self.disks[index];
