@@ -404,3 +404,47 @@ fn service_that_is_down_is_dated_at_its_stop() {
     let finding = status["findings"].as_array().unwrap().iter().find(|finding| finding["subject"] == "db").unwrap();
     assert_eq!(finding["since"], "2023-11-14T22:13:21.000Z", "{finding}");
 }
+
+/// The entry of a recurring monitor. `id` tells its last success from its last failure.
+fn monitor_entry(id: &str, code: u32, second: u32) -> String {
+    let (status, call) = if code == PENDING { (-1, -1) } else { (0, 3) };
+    format!(
+        r#"<lrm_rsc_op id="{id}" operation_key="db_monitor_10000" operation="monitor" call-id="{call}" rc-code="{code}"
+op-status="{status}" transition-key="2:1:0:00000000-0000-0000-0000-000000000000" interval="10000"
+last-rc-change="{}"/></lrm_resource>"#,
+        1_700_000_000 + second
+    )
+}
+
+#[test]
+fn service_whose_failure_is_ignored_runs_again_only_after_a_successful_monitor() {
+    if !has_tools() {
+        return;
+    }
+    let operation =
+        r#"><operations><op id="m" name="monitor" interval="10s" on-fail="ignore"/></operations></primitive>"#;
+    for (success, runs_again) in [(2, false), (200, true)] {
+        let mut history = history_of_db(&[("start", 0)]);
+        for entry in [monitor_entry("db_monitor_10000", 0, success), monitor_entry("db_last_failure_0", 7, 100)] {
+            history = history.replace("</lrm_resource>", &entry);
+        }
+        let status =
+            run_on(&Home::new("ignored-failure"), &cib(&DB.replace("/>", operation), [&history, ""]), "status");
+        assert_eq!(status.out.contains("db runs again"), runs_again, "{}", status.out);
+        assert_eq!(status.out.contains("No monitor has succeeded since"), !runs_again, "{}", status.out);
+    }
+}
+
+#[test]
+fn promotion_without_a_result_is_not_hidden_by_a_monitor() {
+    if !has_tools() {
+        return;
+    }
+    let clone = r#"<clone id="db-clone"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>
+<primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>"#;
+    let history = operations("db", "Stateful", &[("start", 0), ("promote", PENDING)]);
+    let history = lrm(&history.replace("</lrm_resource>", &monitor_entry("db_monitor_10000", PENDING, 9)));
+    let status = run_on(&Home::new("hidden-promotion"), &cib(clone, [&history, ""]), "status|--json");
+    assert!(status.out.contains(r#""role": "Promoting""#), "{}", status.out);
+    assert!(!status.out.contains(r#""role": "Promoted""#), "{}", status.out);
+}

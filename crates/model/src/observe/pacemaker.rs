@@ -33,7 +33,7 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
     let current = status.current_dc.as_ref();
     let histories = status.node_history.as_deref().unwrap_or_default();
     let items = status.resources.iter().flatten().filter_map(item);
-    let resources: Vec<Item> = items.map(|item| with_migrations(item, histories)).collect();
+    let resources: Vec<Item> = items.map(|item| with_promotions(with_migrations(item, histories), histories)).collect();
     let attributes = status.node_attributes.iter().flatten().filter_map(|pair| attribute(pair, &resources)).collect();
     let members: Vec<Member> = status.nodes.iter().flatten().filter_map(member).collect();
     PacemakerStatus {
@@ -65,6 +65,31 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
         temporary_stops: temporary_stops(status),
         ..PacemakerStatus::default()
     }
+}
+
+/// Marks the instances whose promotion has no result yet as `Promoting`.
+///
+/// Pacemaker sets the role when a promotion begins, and `crm_mon` names only one pending operation, which can be a monitor.
+fn with_promotions(mut item: Item, histories: &[crm_mon::ResourceHistory<'_>]) -> Item {
+    let Item::Clone(set) = &mut item else { return item };
+    for instance in &mut set.instances {
+        let parts = match instance {
+            Item::Primitive(part) => core::slice::from_mut(part),
+            Item::Group(group) => group.members.as_mut_slice(),
+            Item::Clone(_) | Item::Bundle(_) => continue,
+        };
+        for part in parts.iter_mut().filter(|part| part.role == Role::Promoted) {
+            let is_own = |history: &&crm_mon::ResourceHistory<'_>| {
+                history.id.as_deref() == Some(part.id.as_str())
+                    && part.on.iter().any(|node| history.node.as_deref() == Some(node.as_str()))
+            };
+            let mut operations = histories.iter().filter(is_own).flat_map(|history| &history.operations);
+            if operations.any(|own| own.task.as_deref() == Some("promote") && own.rc == Some(NO_RESULT)) {
+                part.role = Role::Promoting;
+            }
+        }
+    }
+    item
 }
 
 /// Whether nodes report different feature sets.
@@ -151,15 +176,19 @@ fn failed_probe(history: &crm_mon::ResourceHistory<'_>) -> Option<Failure> {
 
 /// The resource and node, if the last recurring monitor was successful: exit code 0, or 8 for a promoted instance.
 fn monitored(history: &crm_mon::ResourceHistory<'_>) -> Option<(ResourceId, NodeName)> {
-    let is_successful_monitor = |operation: &crm_mon::Operation<'_>| {
+    let is_finished_monitor = |operation: &&crm_mon::Operation<'_>| {
         operation.task.as_deref() == Some("monitor")
-            && operation.interval_ms.is_some_and(|interval| interval > 0)
-            && matches!(operation.rc, Some(0 | 8))
+            && operation.interval_ms > Some(0)
+            && operation.rc != Some(NO_RESULT)
     };
     // The history is in the order of the calls, and keeps the monitor of an earlier run.
     let newest_first = history.operations.iter().rev();
-    let mut of_this_run = newest_first.take_while(|own| !matches!(own.task.as_deref(), Some("start" | "promote")));
-    of_this_run.any(is_successful_monitor).then_some(())?;
+    let of_this_run = newest_first.take_while(|own| !matches!(own.task.as_deref(), Some("start" | "promote")));
+    // The last success and the last failure of one monitor have an entry each.
+    let last = of_this_run.filter(is_finished_monitor).max_by_key(|own| own.last_rc_change.as_ref().and_then(epoch))?;
+    if !matches!(last.rc, Some(0 | 8)) {
+        return None;
+    }
     Some((ResourceId::new(history.id.as_ref()?), name(history.node.as_ref())?))
 }
 

@@ -44,6 +44,18 @@ pub(super) fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
     is_set(part.failed) || is_set(part.blocked) || !context.failures_of(&part.id).is_empty()
 }
 
+/// Whether the last monitor of an instance has failed under `on-fail=ignore`. `crm_mon` does not mark it as failed.
+fn still_fails_ignored(context: &RuleContext<'_>, instance: &Primitive) -> bool {
+    let Some(status) = context.status() else { return false };
+    if !is_set(instance.failure_ignored) || is_set(instance.failed) {
+        return false;
+    }
+    let mut monitors = context.failures_of(&instance.id).iter().filter(|failure| failure.interval_ms > Some(0));
+    monitors.any(|failure| {
+        instance.on.contains(&failure.node) && !status.monitored.contains(&(instance.id.clone(), failure.node.clone()))
+    })
+}
+
 /// Failed and blocked resources.
 pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
@@ -95,6 +107,10 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 block_cause(blocked, &own_failures)
             );
             (critical(Rule::ResourceBlocked, id, format!("{id} blocked{on}")).meaning(meaning), "blocked")
+        } else if instances.iter().any(|instance| still_fails_ignored(context, instance)) {
+            let finding = warning(Rule::ResourceFailed, id, format!("{id} failed{what}, failure ignored"))
+                .meaning("No monitor has succeeded since. The cluster shows it as Started, and does not restart it");
+            (finding, "failure ignored")
         } else if failed && ignored {
             (info(Rule::ResourceFailed, id, format!("{id} failed{what}, failure ignored")), "failure ignored")
         } else if failed {
