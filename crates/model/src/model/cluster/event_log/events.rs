@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use super::starts::KnownStarts;
 use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::Severity::{Critical, Info, Warning};
 use crate::model::reports::facts::{Fact, FactKey, Reported};
@@ -39,6 +40,7 @@ pub struct EventLog {
     dropped: usize,
     /// The last state of each pair of nodes: the same report from the other end is no event.
     pair_states: BTreeMap<FactKey, Text>,
+    starts: KnownStarts,
 }
 
 impl EventLog {
@@ -94,6 +96,7 @@ impl EventLog {
         old: &BTreeMap<FactKey, Reported>,
         new: &BTreeMap<FactKey, Reported>,
         twice: &BTreeSet<ResourceId>,
+        status: Option<&PacemakerStatus>,
         at: Stamp,
     ) {
         let before = |key: &FactKey| old.get(key).map(|old| &old.fact);
@@ -104,6 +107,7 @@ impl EventLog {
             changes.retain(|(key, _)| **key != FactKey::Members);
         }
         changes.sort_by_key(|(key, reported)| order(key, &reported.fact));
+        let starts = status.map_or_default(KnownStarts::of);
         for (key, reported) in changes {
             if let Some((pair, word)) = pair_state(key, &reported.fact) {
                 let known = self.pair_states.insert(pair, word.clone());
@@ -112,7 +116,13 @@ impl EventLog {
                     continue;
                 }
             }
-            let mut lines = changed(key, before(key), Some(&reported.fact));
+            let mut lines = match (key, before(key)) {
+                (FactKey::Resource(id), Some(before)) => {
+                    let has_run_on = |node: &NodeName| self.starts.has_same(&starts, id, node);
+                    placement_lines(id, before, Some(&reported.fact), has_run_on)
+                }
+                (key, before) => changed(key, before, Some(&reported.fact)),
+            };
             if matches!(key, FactKey::Resource(id) if twice.contains(id)) {
                 for (.., severity) in &mut lines {
                     *severity = Warning;
@@ -126,6 +136,7 @@ impl EventLog {
             }
             self.push_lines(changed(key, Some(&reported.fact), None), &reported.source, at);
         }
+        self.starts.add(starts);
     }
 
     /// Adds an event for each resource that is gone from the status. The fact of a group also ends with its first member.
@@ -222,13 +233,7 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
             let joined = after.difference(before).map(|name| line(name, "joined the membership", Info));
             lost.chain(joined).collect()
         }
-        (FactKey::Resource(id), Some(before), _) => {
-            let (before, after) = (roles(Some(before)), roles(after));
-            let left = before.keys().filter(|node| !after.contains_key(*node));
-            let entered = after.iter().filter(|(node, role)| before.get(*node) != Some(*role));
-            let stopped = left.map(|node| line(id, format!("Stopped on {node}"), Info));
-            stopped.chain(entered.map(|(node, role)| line(id, format!("{role} on {node}"), Info))).collect()
-        }
+        (FactKey::Resource(id), Some(before), _) => placement_lines(id, before, after, |_| false),
         // Fencing from before the start comes from the history.
         (FactKey::Fencing(name), _, Some(Fact::Fencing { description, is_pending, has_failed }))
             if before.is_some() || *is_pending =>
@@ -237,6 +242,23 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
         }
         _ => word_changed(key, before.is_some(), after.map(ToString::to_string).as_deref()).into_iter().collect(),
     }
+}
+
+/// The log lines for the new places of a resource. `has_run_on`: whether it runs on a node by a start that the log has had.
+fn placement_lines(
+    id: &ResourceId,
+    before: &Fact,
+    after: Option<&Fact>,
+    has_run_on: impl Fn(&NodeName) -> bool,
+) -> Vec<EventLine> {
+    let (before, after) = (roles(Some(before)), roles(after));
+    let left = before.keys().filter(|node| !after.contains_key(*node));
+    let mut lines: Vec<EventLine> = left.map(|node| line(id, format!("Stopped on {node}"), Info)).collect();
+    for (node, role) in after.iter().filter(|(node, role)| before.get(*node) != Some(*role)) {
+        let still = if has_run_on(node) { "still " } else { "" };
+        lines.push(line(id, format!("{still}{role} on {node}"), Info));
+    }
+    lines
 }
 
 /// The role of a resource on each node.

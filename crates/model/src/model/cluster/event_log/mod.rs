@@ -4,3 +4,4 @@ pub(crate) mod events;
 pub(super) mod gaps;
 pub(super) mod history;
 pub(super) mod memberships;
+mod starts;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{Cluster, FactSources};
 use crate::model::cluster::event_log::history;
-use crate::model::reports::connection::Freshness;
+use crate::model::reports::connection::{Feed, Freshness};
 use crate::model::reports::facts::{Fact, FactKey, Reported};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::wire::{NodeKey, Stamp};
@@ -60,8 +60,9 @@ impl Cluster {
             let parts = self.state.status.iter().flat_map(|status| status.primitives());
             let twice = parts.filter(|part| !self.state.active_twice(part).is_empty());
             let twice: BTreeSet<ResourceId> = twice.map(|part| part.id.clone()).collect();
-            self.log.add_changes(&self.current_facts, &current, &twice, now);
-            if let Some(status) = &self.state.status {
+            let status = self.state.status.as_deref();
+            self.log.add_changes(&self.current_facts, &current, &twice, status, now);
+            if let Some(status) = status {
                 self.log.add_removals(&self.current_facts, &current, status, now);
             }
             self.record_dc_change(&current, now);
@@ -109,7 +110,8 @@ impl Cluster {
             let (Some(facts), Some(view)) = (self.facts.get(key), self.views.get(key)) else { continue };
             let own_name = view.name();
             for (fact_key, fact) in facts.iter() {
-                if !view.is_fresh(fact_key.feed(), now) {
+                let is_overtaken = fact_key.feed() == Feed::Pacemaker && view.answers.overtaken.is_some();
+                if is_overtaken || !view.is_fresh(fact_key.feed(), now) {
                     continue;
                 }
                 let own = matches!(fact_key, FactKey::Disk(_, _, node) | FactKey::DrbdRole(_, node) if Some(node) == own_name);
