@@ -98,7 +98,19 @@ fn refusals_follow_the_count_of_drbd() {
     inconsistent.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Inconsistent' }");
     let mut tiebreaker = three_copies(MAJORITY);
     tiebreaker.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Diskless', client = true }");
+    // DRBD's node ids begin with 0.
+    let unreadable = three_copies(&format!("{MAJORITY}, unreadable-peer = '2'"));
+    let mut without_vote = three_copies(&format!("{MAJORITY}, no-tiebreaker = '2'"));
+    let with_disk = without_vote.clone();
+    without_vote.apply("by = ['ha-node-3']\ndrbd.store = { disk = 'Diskless', client = true }");
+    without_vote.apply("by = ['ha-node-1', 'ha-node-2']\ndrbd.store = { peer = 3, peer_client = true }");
     let table = vec![
+        (three_copies(MAJORITY), "node standby ha-node-1", false),
+        (with_disk, "node standby ha-node-1", false),
+        (without_vote, "node standby ha-node-1", true),
+        (unreadable, "node standby ha-node-3", false),
+        (three_copies("quorum = '2'"), "node standby ha-node-2", false),
+        (three_copies("quorum = '2', unreadable-peer = '2'"), "node standby ha-node-2", true),
         (three_copies(REDUNDANCY), "node standby ha-node-2 ha-node-3", true),
         (three_copies(REDUNDANCY), "node standby ha-node-3 ha-node-2 ha-node-1", true),
         (three_copies(REDUNDANCY), "drbd disconnect store ha-node-1", true),

@@ -42,6 +42,7 @@ mod leftovers;
 mod limits;
 mod log_wordings;
 mod logs;
+mod lost_nodes;
 mod machines;
 mod navigation;
 mod node_identity;

@@ -80,14 +80,18 @@ impl LeavingCopies<'_> {
 
     fn shortage_on(&self, node: &NodeName, volume: &ReplicaVolume) -> Option<String> {
         let policies = self.replica.policies.get(node).or_else(|| self.replica.policies.values().next())?;
-        let votes: Vec<CopyVote> = volume.copies.iter().map(|copy| self.vote_afterwards(node, volume, copy)).collect();
-        if volume.copies.iter().map(|copy| self.vote_now(node, volume, copy)).eq(votes.iter().copied()) {
+        let non_voters = self.replica.non_voters.get(node);
+        let mut copies: Vec<&VolumeCopy> = volume.copies.iter().collect();
+        copies.retain(|copy| non_voters.is_none_or(|peers| !peers.contains(&copy.node)));
+        let votes: Vec<CopyVote> = copies.iter().map(|copy| self.vote_afterwards(node, volume, copy)).collect();
+        if copies.iter().map(|copy| self.vote_now(node, volume, copy)).eq(votes.iter().copied()) {
             return None;
         }
         let up_to_date = count(&votes, CopyVote::UpToDate);
         let connected = up_to_date + count(&votes, CopyVote::Present);
+        let with_disk = copies.iter().filter(|copy| !copy.client).count();
         // Absent copies do not vote if all of them are known to be unusable.
-        let voters = if votes.contains(&CopyVote::Unknown) { volume.wanted() } else { connected };
+        let voters = if votes.contains(&CopyVote::Unknown) { with_disk } else { connected };
         let quorum = threshold(policies.quorum.as_deref(), voters)?;
         let redundancy = threshold(policies.minimum_redundancy.as_deref(), voters).unwrap_or(0);
         let is_tie = voters % 2 == 0 && connected + 1 == quorum;

@@ -9,8 +9,9 @@ use crate::model::phrases::NOT_CHECKED;
 use crate::model::tools::copies::{CopySet, DataCopy};
 use crate::model::units::joined;
 use crate::model::{
-    ConnectionState, DiskState, Failovers, Failure, Feed, Fix, HANDLER_PREFIX, LinkState, NodeConnection, NodeName,
-    NodeState, ObstacleKind, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, fix, shell, states,
+    ConnectionState, DiskState, Failovers, Failure, Feed, Fix, Freshness, HANDLER_PREFIX, LinkState, NodeConnection,
+    NodeName, NodeState, ObstacleKind, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, fix, shell,
+    states,
 };
 use crate::situation::{Situation, progress_suffix};
 
@@ -398,7 +399,8 @@ fn lacks_data(situation: Situation<'_>) -> bool {
     let is_late = |node: &NodeName| {
         let has_copy = situation.primitives().any(|part| part.is_drbd() && part.on.contains(node));
         let mut feeds = [Feed::Corosync].into_iter().chain(has_copy.then_some(Feed::Drbd));
-        situation.cluster.connected_view(node).is_some_and(|view| feeds.any(|feed| !view.is_fresh(feed, situation.now)))
+        let Some(view) = situation.cluster.connected_view(node) else { return false };
+        feeds.any(|feed| view.feed_freshness(feed, situation.now) > Freshness::Late)
     };
     situation.nodes().into_iter().any(|node| is_up(situation, node) && is_late(node))
 }

@@ -11,7 +11,9 @@ pub(super) fn policies(payload: &[u8]) -> BTreeMap<DrbdName, DrbdPolicies> {
     let text = String::from_utf8_lossy(payload);
     let mut all: BTreeMap<DrbdName, DrbdPolicies> = BTreeMap::new();
     let mut resource: Option<DrbdName> = None;
-    for (key, value) in text.lines().filter_map(|line| line.trim().split_once(' ')) {
+    // Only `drbdsetup show` tells to which peer the options of a connection belong.
+    let mut peer: Option<u32> = None;
+    for (key, value) in text.lines().filter_map(|line| line.trim().split_once([' ', '\t'])) {
         let value = value.trim_end_matches([';', '{', ' ']).trim_start().trim_matches('"');
         if key == "resource" {
             if all.len() >= RESOURCES {
@@ -19,10 +21,16 @@ pub(super) fn policies(payload: &[u8]) -> BTreeMap<DrbdName, DrbdPolicies> {
             }
             let name = DrbdName::new(value);
             all.entry(name.clone()).or_default();
-            resource = Some(name);
+            (resource, peer) = (Some(name), None);
             continue;
         }
         let Some(policies) = resource.as_ref().and_then(|name| all.get_mut(name)) else { continue };
+        match (key, value) {
+            ("_peer_node_id", _) => peer = value.parse().ok(),
+            ("allow-remote-read", "no") => policies.unreadable_peers.extend(peer),
+            ("peer-tiebreaker", "no") => policies.no_tiebreakers.extend(peer),
+            _ => {}
+        }
         let [none, one, two] = &mut policies.after_split;
         let slot = match key {
             "fencing" => &mut policies.fencing,
@@ -54,6 +62,19 @@ mod tests {
         );
         let weak: Vec<_> = all.values().map(|own| own.weak_protocol().map(Text::as_str)).collect();
         assert_eq!(weak, [Some("A"), None, None]);
+    }
+
+    #[test]
+    fn options_of_a_connection_belong_to_its_peer() {
+        let all = policies(
+            b"resource a {\nallow-remote-read no;\nresource \"a\" {\nquorum-minimum-redundancy\t2;\n_peer_node_id 1;\n\
+              _peer_node_id 2;\nallow-remote-read\tno;\n_peer_node_id 3;\npeer-tiebreaker \tno;\n\
+              resource b {\nallow-remote-read no;",
+        );
+        let [a, b] = ["a", "b"].map(|name| &all[&DrbdName::new(name)]);
+        assert_eq!((&a.unreadable_peers, &a.no_tiebreakers), (&[2].into(), &[3].into()));
+        assert_eq!(a.minimum_redundancy, Some(Text::new("2")));
+        assert_eq!(*b, DrbdPolicies::default());
     }
 
     #[test]

@@ -15,6 +15,7 @@ fn text(value: &str) -> Text {
 /// The configuration of a resource.
 pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
     let option = |key: &str| options.get(key).map(|word| text(word));
+    let node_ids = |key: &str| options.get(key).map(|id| id.parse().unwrap()).into_iter().collect();
     DrbdPolicies {
         fencing: option("fencing"),
         fence_peer: option("fence-peer"),
@@ -22,6 +23,8 @@ pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
         after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"].map(option),
         minimum_redundancy: option("quorum-minimum-redundancy"),
         protocol: option("protocol"),
+        unreadable_peers: node_ids("unreadable-peer"),
+        no_tiebreakers: node_ids("no-tiebreaker"),
     }
 }
 
@@ -88,7 +91,7 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
         let volume = PeerVolume {
             replication: change.replication.as_deref().map(Into::into),
             disk: change.peer_disk.as_deref().map(Into::into),
-            client: None,
+            client: change.peer_client,
             resync_suspended: change.held_by.as_ref().map(texts),
             done: change.done.map(Progress::from_hundredths),
             out_of_sync_kib: change.out_of_sync,

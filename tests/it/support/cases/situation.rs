@@ -218,6 +218,7 @@ pub(crate) struct Drbd {
     pub(crate) connection: Option<String>,
     pub(crate) peer_role: Option<String>,
     pub(crate) peer_disk: Option<String>,
+    pub(crate) peer_client: Option<bool>,
     pub(crate) replication: Option<String>,
     pub(crate) done: Option<u16>,
     pub(crate) out_of_sync: Option<u64>,

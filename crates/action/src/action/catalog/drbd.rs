@@ -14,7 +14,7 @@ use crate::model::{
 };
 use crate::situation::command::native;
 use crate::situation::operands::{DrbdTask, list};
-use crate::situation::remark::RemarkMessage;
+use crate::situation::remark::{Remark, RemarkMessage};
 use crate::steps::NEWS;
 use crate::wire::Argv;
 
@@ -272,9 +272,13 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
     }
     draft.remarks.extend(crate::forecast::preview::drbd_risks::chosen_copy_remark(draft.situation, replica, node));
     let stranded = draft.situation.cluster.stranded_volumes(draft.situation.now);
-    if let Some(newer) =
-        stranded.iter().find(|volume| volume.name == replica.name).and_then(|volume| volume.absent.first())
-    {
+    let absent = stranded.iter().find(|volume| volume.name == replica.name).and_then(|volume| volume.absent.first());
+    if let Some(lost) = replica.lost_primaries.iter().find(|lost| *lost != node) {
+        let cause = format!("{lost} was Primary, and may still write: it does not answer, and is not fenced");
+        let fix = Fix::advice(format!("first make sure that {lost} is powered off"));
+        draft.remarks.push(Remark::lost_writes(&replica.name, false, &cause).help(fix));
+    }
+    if let Some(newer) = absent.or(replica.left_behind.get(node)) {
         let old = OldCopy { name: replica.name.clone(), node: node.clone(), newer: newer.clone(), is_certain: false };
         draft.remarks.push(lost_writes(&old, draft.situation));
     }

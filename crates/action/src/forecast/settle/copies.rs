@@ -133,6 +133,11 @@ impl<'a> Copies<'a> {
         }
 
         match self.relation(node, other) {
+            Relation::Unrelated | Relation::Unknown
+                if self.replica().is_some_and(|replica| replica.left_behind.get(node) == Some(other)) =>
+            {
+                Some(false)
+            }
             Relation::Equal | Relation::AheadOf => None,
             Relation::Behind | Relation::Diverged { .. } => Some(true),
             Relation::Unrelated | Relation::Unknown => {

@@ -123,7 +123,8 @@ impl App {
     /// Only what the cluster reports as under way is announced: a service that stays down must not look busy.
     fn service_caption(&self) -> Option<Caption> {
         let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
-        let parts: Vec<_> = resources.flat_map(|item| item.primitives().map(move |part| (item, part))).collect();
+        let mut parts: Vec<_> = resources.flat_map(|item| item.primitives().map(move |part| (item, part))).collect();
+        parts.retain(|(_, part)| !((part.role.is_moving() || part.has_failed()) && self.is_on_lost_node(part)));
         let down = self.services_down();
         let under_way = parts.iter().find_map(|(item, part)| {
             let (id, node, is_service) =
@@ -156,6 +157,11 @@ impl App {
         Some(Caption::new(Tone::Bad, self.why_down(&names, cause)))
     }
 
+    /// The status lists the resources of a lost node as they were.
+    fn is_on_lost_node(&self, part: &Primitive) -> bool {
+        part.on.first().is_some_and(|node| self.is_lost(node))
+    }
+
     /// Whether a resource ran on another node before the last outage.
     fn has_run_elsewhere(&self, part: &Primitive, node: &NodeName) -> bool {
         let id = ResourceId::new(part.id.without_instance());
@@ -175,12 +181,18 @@ impl App {
         let host = nodes.find(|node| !self.is_lost(node) && super::presence(service, node).is_some());
         let mut parts = state.status.iter().flat_map(|status| status.primitives());
         Some(match (mark.phase, host) {
-            (OutagePhase::Fenced, _) => format!("{} is fenced, so the data is safe from it", mark.of),
+            // A fencing can reset another machine, so only silence shows that it has worked.
+            (OutagePhase::Fenced, _) if self.cluster().is_silent(&NodeName::new(&mark.of), now) => {
+                format!("{} is switched off, and can no longer write", mark.of)
+            }
+            (OutagePhase::Fenced, _) => format!("The cluster has fenced {}", mark.of),
             (OutagePhase::Stopped, Some(node)) => format!("Stopping {id} on {node}"),
             (OutagePhase::Stopped, None) => format!("{id} has stopped"),
             (OutagePhase::Started, Some(node)) => format!("Starting {id} on {node}"),
             (OutagePhase::Promoted | OutagePhase::Started, _) => {
-                let part = parts.find(|part| part.role == Role::Promoted && mark.of == part.id.without_instance());
+                let part = parts.find(|part| {
+                    part.role == Role::Promoted && mark.of == part.id.without_instance() && !self.is_on_lost_node(part)
+                });
                 match part.and_then(|part| part.on.first()) {
                     Some(node) => format!("The data is ready on {node}"),
                     None => format!("{id} has not started yet"),

@@ -18,6 +18,9 @@ pub enum NodeTrouble {
 impl App {
     /// `None`: it has none, though it can be in standby or stopped.
     pub fn trouble_of(&self, row: &NodeRow) -> Option<NodeTrouble> {
+        if self.cluster().is_fenced_unrecorded(&row.name, self.shown_at()) {
+            return Some(NodeTrouble::Fenced);
+        }
         let status = self.cluster().state().status.as_deref();
         let mut findings = self.cluster().findings().iter();
         let is_unreachable = findings.any(|finding| finding.is(Rule::NodeUnreachable, &(&row.name).into()));
@@ -40,6 +43,7 @@ impl App {
     pub fn is_lost(&self, node: &NodeName) -> bool {
         let trouble = self.cluster().state().node(node).and_then(|row| self.trouble_of(row));
         matches!(trouble, Some(NodeTrouble::Silent | NodeTrouble::BeingFenced | NodeTrouble::FencingFailed))
+            || self.cluster().is_fenced_unrecorded(node, self.shown_at())
     }
 
     pub(super) fn is_undecided_split(&self) -> bool {

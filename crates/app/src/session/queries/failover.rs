@@ -314,7 +314,8 @@ impl FailoverCheck {
         let (situation, status) = (context.situation(), context.cluster.state().status.as_ref());
         let tries_again = self.tries_again(context);
         let round = self.last.as_mut().map(|(round, _)| round).filter(|_| !tries_again);
-        let round = round.filter(|round| situation.is_fresh() && round.basis.has_configuration(context.cib()));
+        let is_current = situation.is_fresh() && !context.cluster.awaits_lost_node(context.now);
+        let round = round.filter(|round| is_current && round.basis.has_configuration(context.cib()));
         // The simulations were told whether the other nodes keep their quorum.
         let round = round.filter(|round| round.basis.losses == RoundBasis::of(context).losses);
         let Some(round) = round.zip(status).and_then(|(round, status)| round.applies_to(status).then_some(round))

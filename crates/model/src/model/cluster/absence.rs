@@ -33,6 +33,15 @@ impl Cluster {
         absent.map(|row| row.name.clone()).collect()
     }
 
+    /// Whether a node was fenced and has not answered since, while the status still has it as a member or as UNCLEAN.
+    pub fn is_fenced_unrecorded(&self, node: &NodeName, now: Stamp) -> bool {
+        let Some(row) = self.state().node(node) else { return false };
+        self.is_unanswered(node, Feed::Pacemaker)
+            && (row.state.is_unclean() || !row.state.is_gone())
+            && self.standing_fencing(node).is_some()
+            && self.is_just_fenced(row, now)
+    }
+
     /// The last report of a node to hatui; `None`: it has sent none.
     pub fn last_report(&self, node: &NodeName) -> Option<Stamp> {
         self.views().values().find(|view| view.name() == Some(node))?.last_update()

@@ -6,6 +6,7 @@ mod answers;
 pub(in crate::model) mod contradictions;
 pub(in crate::model) mod inputs;
 mod logging;
+mod losses;
 
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
@@ -28,12 +29,14 @@ use crate::model::reports::connection::{ConnectionErrorKind, Contact, Feed, Fres
 use crate::model::reports::facts::{Fact, FactKey, PerNodeView, Reported, facts_of, per_node};
 use crate::model::reports::facts::{FactsByNode, differing, side_by_side};
 use crate::model::reports::observation::{Observation, Observed};
+use crate::model::reports::peer_names::{PeerNames, learn_drbd_ids};
 use crate::model::reports::view::View;
+use crate::model::state::ClusterState;
+use crate::model::state::lost_primaries::LostPrimaries;
 use crate::model::state::replicas::ReplicaSet;
 use crate::model::state::replication_history::ReplicationHistory;
 use crate::model::state::traffic::Traffic;
 use crate::model::state::traffic::{Meters, ResyncRates};
-use crate::model::state::{ClusterState, host_names};
 use crate::model::tools::cib::CibStore;
 use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::tools::outage::planned_stop::{Audience, PlannedStop};
@@ -56,6 +59,7 @@ type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 struct FactSources {
     /// For each node and feed.
     freshness: Vec<Freshness>,
+    are_past: Vec<bool>,
     source: Option<NodeKey>,
     /// The nodes of the partition that is shown.
     shown: Option<Vec<NodeKey>>,
@@ -76,6 +80,8 @@ pub struct Cluster {
     state: ClusterState,
     volume_agents: VolumeAgents,
     progress: ReplicationHistory,
+    loss_reports: losses::LossReports,
+    lost_primaries: LostPrimaries,
     meters: Meters,
     resync_rates: ResyncRates,
     /// When the first Pacemaker status arrived.
@@ -385,8 +391,13 @@ impl Cluster {
             }
         }
         let has_new_facts = self.collect_facts();
+        if has_new_facts {
+            self.note_losses();
+        }
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
         self.note_overtaken_statuses();
+        let fencings = self.source().map_or_default(|source| self.last_fencings(source));
+        self.lost_primaries.update(&mut self.state.replicas, &self.views, &fencings, now);
         self.volume_agents = self.find_volume_agents();
         self.databases.sets = self.find_databases(now);
         self.planned_stop = PlannedStop::of(self, now);
@@ -479,6 +490,10 @@ impl Cluster {
         if self.facts.keys().eq(self.views.keys()) {
             return false;
         }
+        // The facts of each node have the names of its peers.
+        if learn_drbd_ids(&mut self.views) {
+            self.facts.clear();
+        }
         add_missing_facts(&mut self.facts, &self.views);
         true
     }
@@ -487,6 +502,7 @@ impl Cluster {
         let freshness = self.views.values().flat_map(|view| Feed::ALL.map(|feed| view.feed_freshness(feed, now)));
         FactSources {
             freshness: freshness.collect(),
+            are_past: self.views.values().flat_map(|view| Feed::ALL.map(|feed| view.is_past(feed))).collect(),
             source: self.state.source.as_ref().map(|(key, _)| key.clone()),
             shown: self.state.partitions.first().map(|partition| partition.sources.clone()),
         }
@@ -581,7 +597,7 @@ impl Cluster {
 }
 
 fn add_missing_facts(facts: &mut FactsByNode, views: &BTreeMap<NodeKey, View>) {
-    let names = host_names(views);
+    let names = PeerNames::new(views);
     for (key, view) in views {
         facts.entry(key.clone()).or_insert_with(|| Arc::new(facts_of(view, &names)));
     }

@@ -46,6 +46,9 @@ pub(in crate::model) struct ToolAnswers {
     has_broad_sudo: bool,
     /// When another node has reported a newer status, if this one has not answered since.
     pub(in crate::model) overtaken: Option<Stamp>,
+    /// When a peer has last reported the whole node as lost, and when only its DRBD.
+    lost_at: Option<Stamp>,
+    drbd_lost_at: Option<Stamp>,
 }
 
 impl View {
@@ -79,6 +82,25 @@ impl View {
             }
             _ => {}
         }
+    }
+
+    /// Notes that a feed of a peer has reported this node as lost. DRBD has its own network, and tells only about DRBD.
+    pub(in crate::model) fn note_loss(&mut self, by: Feed, at: Stamp) {
+        self.answers.drbd_lost_at = self.answers.drbd_lost_at.max(Some(at));
+        if by != Feed::Drbd {
+            self.answers.lost_at = self.answers.lost_at.max(Some(at));
+        }
+    }
+
+    /// When a peer has reported it as lost, if it has sent nothing since. Any data is an answer, because its watchers run then.
+    pub(in crate::model) fn lost_since(&self, feed: Feed) -> Option<Stamp> {
+        let lost = if feed == Feed::Drbd { self.answers.drbd_lost_at } else { self.answers.lost_at }?;
+        (self.last_update()? < lost).then_some(lost)
+    }
+
+    /// Whether the data of a feed is from before a peer has reported the node as lost.
+    pub(in crate::model) fn is_past(&self, feed: Feed) -> bool {
+        self.lost_since(feed).is_some()
     }
 
     /// Whether the last query for the state of a feed was killed.

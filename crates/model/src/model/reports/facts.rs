@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::connection::{Feed, Freshness};
+use super::peer_names::PeerNames;
 use super::view::View;
 use crate::model::tools::drbd::replication::{ConnectionState, DiskState, DrbdRole, Replication};
 use crate::model::tools::pacemaker::member::NodeState;
@@ -160,9 +161,7 @@ pub struct Reported {
 }
 
 /// The facts that one node reports.
-///
-/// `names` maps host names, which DRBD uses, to cluster node names.
-pub(crate) fn facts_of(view: &View, names: &BTreeMap<Text, NodeName>) -> BTreeMap<FactKey, Fact> {
+pub(in crate::model) fn facts_of(view: &View, names: &PeerNames<'_>) -> BTreeMap<FactKey, Fact> {
     let mut facts = BTreeMap::new();
     membership_facts(view, &mut facts);
     pacemaker_facts(view, &mut facts);
@@ -242,7 +241,7 @@ pub(in crate::model) fn known_name(view: &View, id: NodeId) -> Option<NodeName> 
     member().or_else(voter).cloned()
 }
 
-fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, facts: &mut BTreeMap<FactKey, Fact>) {
+fn drbd_facts(view: &View, me: &NodeName, names: &PeerNames<'_>, facts: &mut BTreeMap<FactKey, Fact>) {
     let Some(drbd) = &view.drbd else { return };
     for (name, resource) in &drbd.value.resources {
         let role = |node: &NodeName| FactKey::DrbdRole(name.clone(), node.clone());
@@ -255,11 +254,10 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
             let reported = volume.disk.as_ref().filter(|_| volume.client != Some(true));
             facts.extend(reported.map(|state| (disk(number, me), Fact::of_disk(state))));
         }
-        for peer in resource.peers.values() {
-            let named = peer.name.as_ref().map(|host| names.get(host.as_str()).unwrap_or(host));
-            let Some(other) = named.or_else(|| other_of_two(view, me)) else { continue };
+        for (&id, peer) in &resource.peers {
+            let Some(other) = &names.name(name, me, id, peer) else { continue };
             // DRBD 8.4 is polled with sudo: what it reports about the copy of the peer can be old.
-            let linked = named.is_some() && peer.connection == Some(ConnectionState::Connected);
+            let linked = peer.name.is_some() && peer.connection == Some(ConnectionState::Connected);
             let key = FactKey::Connection(name.clone(), me.clone(), other.clone());
             insert_word(facts, key, peer.connection.as_ref().map(ConnectionState::word));
             let reported = peer.role.as_ref().filter(|role| linked && **role != DrbdRole::Unknown);
@@ -273,12 +271,6 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
             }
         }
     }
-}
-
-/// The other node of a cluster of two: the peer of DRBD 8.4, which prints no name.
-fn other_of_two<'a>(view: &'a View, me: &NodeName) -> Option<&'a NodeName> {
-    let mut others = view.status()?.members.iter().map(|member| &member.name).filter(|name| *name != me);
-    others.next().filter(|_| others.next().is_none())
 }
 
 /// The facts of all nodes, side by side: the per-node view.

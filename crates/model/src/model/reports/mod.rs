@@ -9,6 +9,7 @@ pub mod errors;
 pub(super) mod facts;
 pub mod machine;
 pub mod observation;
+pub(super) mod peer_names;
 pub(crate) mod status_changes;
 pub(super) mod status_refresh;
 pub(super) mod view;

@@ -110,6 +110,8 @@ pub struct View {
     pub kernel_mismatch: Option<Stamped<Option<KernelMismatch>>>,
     /// The DRBD status.
     pub drbd: Option<Stamped<Arc<DrbdStatus>>>,
+    /// Its node id in each DRBD resource, as far as the reports of its peers show it.
+    pub(in crate::model) drbd_ids: BTreeMap<DrbdName, u32>,
     /// A record does not get old, however long hatui takes to read it.
     pub(in crate::model) is_recorded: bool,
     /// When the last Pacemaker status and the last votes arrived. The times stay when a stopped daemon invalidates the data.
@@ -212,9 +214,9 @@ impl View {
         Freshness::of(update.map(|at| if self.is_recorded { now } else { at }), now)
     }
 
-    /// Whether the data of a feed is current.
+    /// Whether the data of a feed is current: it is recent, and no peer has reported the node as lost since.
     pub fn is_fresh(&self, feed: Feed, now: Stamp) -> bool {
-        self.feed_freshness(feed, now) <= Freshness::Late
+        self.feed_freshness(feed, now) <= Freshness::Late && !self.is_past(feed)
     }
 
     /// The Pacemaker status, if there is one.
@@ -393,6 +395,7 @@ impl View {
     /// Whether an observation only continues a measurement: a heartbeat, a further latency, or more traffic of DRBD.
     pub fn is_only_measurement(&self, seen: &Observed) -> bool {
         match seen {
+            _ if self.is_past(Feed::Drbd) => false,
             Observed::Beat(_) | Observed::Waiting(..) => true,
             Observed::Machine(MachineUpdate(MachineFact::Usage(_))) => self.machine.usage.is_some(),
             Observed::Latency(_) => self.latency.is_some(),

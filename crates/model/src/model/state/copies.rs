@@ -357,7 +357,11 @@ impl ReplicaSet {
     }
 
     /// Whether a Secondary may miss writes: those of the Primary do not reach it, or without one it is not connected to its peers.
+    /// A copy that a lost Primary has left behind may miss them in any role.
     pub fn may_be_old(&self, node: &NodeName) -> bool {
+        if self.left_behind.contains_key(node) {
+            return true;
+        }
         if self.primaries().next().is_none() {
             return self.ends(node).any(|end| !end.tie.is_connected());
         }

@@ -1,10 +1,11 @@
 //! The combined state of the cluster from the data of all nodes.
 //!
 //! Partitions are grouped by ring id; a booting node counts as one only when its Pacemaker has a DC. Each DRBD copy is
-//! as its own node reports it. The source of the status is selected in this order: fresh before stale, with quorum
-//! before without, never back to an older CIB, the newest data until the DC has answered, then the DC. The last data of a
+//! as its own node reports it. The source of the status is selected in this order: never one that a newer status has
+//! overtaken, fresh before stale, with quorum before without, never back to an older CIB, the newest data until the DC has answered, then the DC. The last data of a
 //! silent node is shown only while no other node has sent any since.
 
+pub(crate) mod lost_primaries;
 pub(crate) mod replication_history;
 pub(crate) mod traffic;
 use core::cmp::Reverse;
@@ -27,7 +28,6 @@ pub(crate) mod copies;
 pub(crate) mod replicas;
 
 use replicas::ReplicaSet;
-pub(super) use replicas::host_names;
 pub(crate) use replicas::{CopyPair, DrbdConnection, VerifyResult, VolumeCopy};
 
 /// The state of a cluster at one moment.
@@ -271,6 +271,8 @@ const NEWER_MARGIN: Duration = Duration::from_millis(100);
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 #[expect(clippy::struct_excessive_bools, reason = "criteria that are independent of each other")]
 struct SourceRank<'a> {
+    /// Whether no other node has reported a newer status since its last answer.
+    is_newest: bool,
     is_fresh: bool,
     has_quorum: bool,
     /// Only among nodes whose data is old.
@@ -333,6 +335,7 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
     let ranks = candidates.map(|(key, view)| {
         let is_fresh = view.is_fresh(Feed::Pacemaker, now);
         SourceRank {
+            is_newest: view.answers.overtaken.is_none(),
             is_fresh,
             has_quorum: has_quorum(view),
             last_answer: view.last_answer(Feed::Pacemaker).filter(|_| !is_fresh),

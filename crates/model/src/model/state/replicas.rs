@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::reports::connection::Feed;
+use crate::model::reports::peer_names::PeerNames;
 use crate::model::reports::view::View;
 use crate::model::tools::drbd::replication::{
     ConnectionState, DiskState, DrbdPolicies, DrbdResource, DrbdRole, Peer, PeerVolume, Replication,
 };
-use crate::model::tools::pacemaker::member::Member;
 use crate::model::values::ids::{DrbdName, NodeName};
 use crate::model::values::progress::Progress;
 use crate::model::values::text::Text;
@@ -28,6 +28,12 @@ pub struct ReplicaSet {
     pub suspended: BTreeMap<NodeName, Vec<Text>>,
     /// Its configuration on each node.
     pub policies: BTreeMap<NodeName, DrbdPolicies>,
+    /// For each node, the peers that have no vote in its quorum.
+    pub non_voters: BTreeMap<NodeName, BTreeSet<NodeName>>,
+    /// The nodes that were Primary when they were lost. Until they are fenced or answer, they may still be.
+    pub lost_primaries: BTreeSet<NodeName>,
+    /// The copies without which a Primary went on until it was lost, each with that Primary.
+    pub left_behind: BTreeMap<NodeName, NodeName>,
 }
 
 /// A volume of a DRBD resource.
@@ -186,7 +192,6 @@ struct NodeReport<'a> {
 
 /// Combines the reports of all nodes.
 pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<ReplicaSet> {
-    let hosts = host_names(views);
     let mut by_name: BTreeMap<&DrbdName, Vec<NodeReport<'_>>> = BTreeMap::new();
     for view in views.values().filter(|view| view.is_fresh(Feed::Drbd, now)) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };
@@ -194,14 +199,9 @@ pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Repli
             by_name.entry(name).or_default().push(NodeReport { me, resource });
         }
     }
-    by_name
-        .into_iter()
-        .map(|(name, reports)| {
-            let known =
-                PeerHints { hosts: &hosts, holders: holders(views, name), policies: policies(views, name, now) };
-            replica(name, &reports, known)
-        })
-        .collect()
+    let lost = views.values().filter(|view| view.is_past(Feed::Corosync)).filter_map(View::name).collect();
+    let peers = Peers { names: PeerNames::new(views), lost };
+    by_name.into_iter().map(|(name, reports)| replica(name, &reports, &peers, policies(views, name, now))).collect()
 }
 
 /// The configuration of a resource on each node.
@@ -212,50 +212,16 @@ fn policies(views: &BTreeMap<NodeKey, View>, name: &DrbdName, now: Stamp) -> BTr
         .collect()
 }
 
-/// Data from other sources than DRBD, used to find the names of peers.
-struct PeerHints<'a> {
-    /// The cluster node names by host name.
-    hosts: &'a BTreeMap<Text, NodeName>,
-    /// The nodes with this resource.
-    holders: BTreeSet<NodeName>,
-    /// The configuration of the resource.
-    policies: BTreeMap<NodeName, DrbdPolicies>,
+/// What other sources than DRBD tell about its peers.
+struct Peers<'a> {
+    names: PeerNames<'a>,
+    /// The nodes that were lost or fenced, and have not answered since. DRBD takes some seconds to notice that.
+    lost: BTreeSet<&'a NodeName>,
 }
 
-/// The nodes with a resource: those that report or reported it. In a cluster of two nodes, both.
-fn holders(views: &BTreeMap<NodeKey, View>, name: &DrbdName) -> BTreeSet<NodeName> {
-    let has_resource =
-        |view: &&View| view.drbd.as_ref().is_some_and(|stamped| stamped.value.resources.contains_key(name));
-    let mut holders: BTreeSet<NodeName> =
-        views.values().filter(has_resource).filter_map(|view| view.name().cloned()).collect();
-    if holders.len() < 2 {
-        let members = views.values().filter_map(View::status).map(|status| {
-            let full = |member: &&Member| member.is_cluster_node();
-            status.members.iter().filter(full).map(|member| member.name.clone()).collect::<BTreeSet<_>>()
-        });
-        if let Some(pair) = members.max_by_key(BTreeSet::len).filter(|members| members.len() == 2) {
-            holders.extend(pair);
-        }
-    }
-    holders
-}
-
-/// The cluster node names by host name: DRBD uses host names.
-pub(in crate::model) fn host_names(views: &BTreeMap<NodeKey, View>) -> BTreeMap<Text, NodeName> {
-    views.values().filter_map(|view| Some((view.identity.as_ref()?.host.clone(), view.name()?.clone()))).collect()
-}
-
-/// The cluster node name of a peer. DRBD 8.4 reports no name: with two nodes it is the other one. Without any name it
-/// is `peer`, so that its copy still counts.
-fn peer_name(peer: &Peer, me: &NodeName, known: &PeerHints<'_>) -> NodeName {
-    if let Some(name) = &peer.name {
-        return known.hosts.get(name.as_str()).unwrap_or(name).clone();
-    }
-    let mut others = known.holders.iter().filter(|other| *other != me);
-    match (others.next(), others.next()) {
-        (Some(other), None) => other.clone(),
-        _ => NodeName::new("peer"),
-    }
+/// The name of a peer that is not known to be any node, so that its copy still counts.
+fn unnamed_peer() -> NodeName {
+    NodeName::new("peer")
 }
 
 /// Two nodes, the first by name first, and whether that is `me`.
@@ -291,9 +257,15 @@ fn volume(volumes: &mut BTreeMap<u32, ReplicaVolume>, number: u32) -> &mut Repli
     volumes.entry(number).or_insert_with(|| ReplicaVolume { number, ..ReplicaVolume::default() })
 }
 
-fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) -> ReplicaSet {
+fn replica(
+    name: &DrbdName,
+    reports: &[NodeReport<'_>],
+    peers: &Peers<'_>,
+    policies: BTreeMap<NodeName, DrbdPolicies>,
+) -> ReplicaSet {
     let mut roles = BTreeMap::new();
     let mut suspended = BTreeMap::new();
+    let mut non_voters: BTreeMap<NodeName, BTreeSet<NodeName>> = BTreeMap::new();
     let mut connections = ConnectionMap::default();
     let mut volumes: BTreeMap<u32, ReplicaVolume> = BTreeMap::new();
     for NodeReport { me, resource } in reports {
@@ -315,24 +287,29 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
         // DRBD 8.4 does not list a StandAlone connection.
         if resource.peers.is_empty() && !resource.volumes.is_empty() {
             let standalone = Peer { connection: Some(ConnectionState::StandAlone), ..Peer::default() };
-            let other = peer_name(&standalone, me, &known);
+            let other = peers.names.only_other(name, me).unwrap_or_else(unnamed_peer);
             connections.add(me, &other, &standalone);
             let off = PeerVolume { replication: Some(Replication::Off), ..PeerVolume::default() };
             for &number in resource.volumes.keys() {
                 volume(&mut volumes, number).add_pair_report(me, &other, &off);
             }
         }
-        for peer in resource.peers.values() {
-            let other = peer_name(peer, me, &known);
+        for (&id, peer) in &resource.peers {
+            let other = peers.names.name(name, me, id, peer).unwrap_or_else(unnamed_peer);
+            let is_lost = peers.lost.contains(&other) && peer.connection == Some(ConnectionState::Connected);
             connections.add(me, &other, peer);
+            if policies.get(*me).is_some_and(|own| !own.counts_vote(id, peer)) {
+                non_voters.entry((*me).clone()).or_default().insert(other.clone());
+            }
             if !reporting.contains(&other)
+                && !is_lost
                 && let Some(role) = &peer.role
             {
                 roles.insert(other.clone(), role.clone());
             }
             for (&number, peer_volume) in &peer.volumes {
                 let row = volume(&mut volumes, number);
-                row.add_peer_copy(&other, peer_volume);
+                row.add_peer_copy(&other, peer_volume, is_lost);
                 row.add_pair_report(me, &other, peer_volume);
             }
         }
@@ -343,8 +320,17 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
         row.pairs.sort_by(|a, b| (&a.a, &a.b).cmp(&(&b.a, &b.b)));
         row.syncs = without_spare_sources(row.pairs.iter().filter_map(|pair| pair.resync(row.size_kib)).collect());
     }
-    let connections = connections.0.into_values().collect();
-    ReplicaSet { name: name.clone(), volumes, ties: connections, roles, suspended, policies: known.policies }
+    ReplicaSet {
+        name: name.clone(),
+        volumes,
+        ties: connections.0.into_values().collect(),
+        roles,
+        suspended,
+        policies,
+        non_voters,
+        lost_primaries: BTreeSet::new(),
+        left_behind: BTreeMap::new(),
+    }
 }
 
 /// A copy with several good peers takes its data from one of them. DRBD pauses the others, and they end with that resync.
@@ -358,8 +344,8 @@ fn without_spare_sources(mut syncs: Vec<Resync>) -> Vec<Resync> {
 
 impl ReplicaVolume {
     /// Adds the copy of a peer, unless the peer reports it.
-    fn add_peer_copy(&mut self, peer: &NodeName, report: &PeerVolume) {
-        let disk = report.disk.clone().filter(|disk| *disk != DiskState::DUnknown);
+    fn add_peer_copy(&mut self, peer: &NodeName, report: &PeerVolume, is_lost: bool) {
+        let disk = report.disk.clone().filter(|disk| !is_lost && *disk != DiskState::DUnknown);
         match self.copies.iter_mut().find(|copy| copy.node == *peer) {
             None => {
                 let client = report.client == Some(true);

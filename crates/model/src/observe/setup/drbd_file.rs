@@ -74,6 +74,7 @@ impl ConfiguredResource {
                     .map(|key| self.option(key).map(Text::new)),
                 minimum_redundancy: self.option("quorum-minimum-redundancy").map(Text::new),
                 protocol: self.option("protocol").map(Text::new),
+                ..DrbdPolicies::default()
             },
             has_unfence_handler: self.option("unfence-peer").or(self.option("after-resync-target")).is_some(),
             module_version: Text::new(module_version),

@@ -187,7 +187,8 @@ policy_lines() {
   [ $rc != 124 ] && [ -z "$cut" ] || return
   while read -r line; do
     case $line in
-      resource\ *|fencing\ *|quorum\ *|quorum-minimum-redundancy\ *|fence-peer\ *|after-sb-?pri\ *|protocol\ *) text+=$line$nl ;;
+      resource\ *|fencing\ *|quorum\ *|quorum-minimum-redundancy*|fence-peer\ *|after-sb-?pri\ *|protocol\ *) text+=$line$nl ;;
+      _peer_node_id\ *|allow-remote-read*|peer-tiebreaker*) text+=$line$nl ;;
     esac
   done </proc/self/fd/8
 }

@@ -113,7 +113,9 @@ impl<'a> RuleContext<'a> {
 
     /// Whether a node is offline, UNCLEAN or unreachable: then missing data is no finding of its own.
     pub(super) fn is_gone(&self, name: &NodeName) -> bool {
-        (self.status_is_fresh() && self.node_state(name).is_gone()) || self.is_unreachable(name)
+        (self.status_is_fresh() && self.node_state(name).is_gone())
+            || self.is_unreachable(name)
+            || self.cluster.is_fenced_unrecorded(name, self.now)
     }
 
     /// Whether the node with the address `key` is offline, UNCLEAN or unreachable.
@@ -128,26 +130,9 @@ impl<'a> RuleContext<'a> {
         let Some(row) = self.state.node(name).filter(is_present) else { return false };
         let mut links = self.links_to(name).peekable();
         let all_down = links.peek().is_some() && links.all(|(.., state)| *state != LinkState::Connected);
-        let silent = || match row.sight {
-            NodeConnection::Connected(Freshness::Live, last_update) => self.is_quiet(name, last_update),
-            _ => true,
-        };
-        all_down && silent()
-    }
-
-    /// Whether the last data of a node is recent, but from before the others reported its links as down. A node that is only
-    /// cut off from them reports its links as down too.
-    fn is_quiet(&self, name: &NodeName, last_update: Stamp) -> bool {
-        let views = self.cluster.views().values();
-        let since = views.filter_map(|view| {
-            let links = view.links.as_ref()?;
-            self.links_to(name).any(|(peer, ..)| view.name() == Some(peer)).then_some(links.since)
-        });
-        let mut own = self.state.links.iter().filter_map(|link| {
-            let report = if link.a == *name { &link.a_report } else { &link.b_report };
-            report.as_ref().filter(|_| link.a == *name || link.b == *name)
-        });
-        since.min().is_some_and(|since| last_update < since) && own.any(|state| *state == LinkState::Connected)
+        let is_live = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
+        // A node that is only cut off from the others answers.
+        all_down && (!is_live || self.cluster.is_unanswered(name, Feed::Corosync))
     }
 
     /// The links to a node as the other nodes report them: reporting node, number, state.

@@ -160,7 +160,9 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let help =
             fix!["first start the node with the newest data; then on each node: ", argv!["drbdadm", "status", name]];
         let finding = critical(Rule::DrbdNoGoodCopy, &id, title).meaning("No copy is safe to use").help(help);
-        results.push(raise(finding));
+        // A node that is only cut off answers within a moment.
+        let is_asked = volume.copies.iter().any(|copy| context.cluster.is_unanswered(&copy.node, Feed::Drbd));
+        results.push(raise_after(finding, u64::from(is_asked)));
     } else if good + covered < wanted && !is_one_sided {
         let outage = unknown_nodes.iter().map(|node| outage_on(context, replica, node)).min().flatten();
         let cause = match outage {

@@ -30,6 +30,9 @@ pub(super) fn states(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
     let name = &member.name;
+    if context.cluster.is_fenced_unrecorded(name, context.now) {
+        return Some(raise(just_fenced(context, member)));
+    }
     if context.is_unreachable(name) {
         return Some(unreachable(context, name));
     }
@@ -105,6 +108,20 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
     };
     let delay = context.delay(&finding, delay);
     Some(raise_after(context.with_status_evidence(with_fence_reason(context, finding, name), word), delay))
+}
+
+/// A node whose fencing has succeeded, before the status shows it as offline.
+fn just_fenced(context: &RuleContext<'_>, member: &Member) -> Finding {
+    let name = &member.name;
+    let title = format!("{name} {}", fenced(context, name).unwrap_or_else(|| "fenced".to_owned()));
+    let services = services_on(context, name);
+    let finding = if services.is_empty() {
+        warning(Rule::NodeOffline, name, title)
+    } else {
+        critical(Rule::NodeOffline, name, format!("{title}; {} not recovered yet", list(&services)))
+    };
+    let finding = finding.meaning("The cluster status still has its state from before the fencing");
+    context.with_status_evidence(finding.help(how_to_start(context, member)), member.state().word())
 }
 
 fn with_fence_reason(context: &RuleContext<'_>, finding: Finding, name: &NodeName) -> Finding {

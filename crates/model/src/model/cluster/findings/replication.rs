@@ -24,6 +24,8 @@ pub(super) fn replication(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     for replica in &context.state.replicas {
         results.extend(replica.ties.iter().filter_map(|connection| lost_connection(context, replica, connection)));
         results.extend(primaries(context, replica));
+        results.extend(lost_primary(context, replica));
+        results.extend(left_behind(context, replica));
         results.extend(suspended(context, replica).or_else(|| blocked(context, replica)));
         for volume in &replica.volumes {
             results.extend(copies::copies(context, replica, volume));
@@ -176,6 +178,34 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
         finding,
         primary.into_iter().map(|node| (node, "role: Primary".to_owned())),
     )))
+}
+
+/// A Primary beside a lost node that was Primary, and was not fenced.
+fn lost_primary(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutcome> {
+    let (primary, lost) = (replica.primaries().next()?, replica.lost_primaries.first()?);
+    let name = &replica.name;
+    let title = format!("DRBD {name}: Primary on {primary}; {lost} was Primary, and is not fenced");
+    let finding = warning(Rule::DrbdLastPrimary, name, title)
+        .meaning(format!("{lost} does not answer. If it still writes, the copies diverge"))
+        .help(Fix::advice(format!("power {lost} off, or restore the connection to it")));
+    Some(raise(context.with_evidence(Feed::Drbd, finding, [(primary, "role: Primary".to_owned())])))
+}
+
+/// Copies that look complete, although their Primary went on without them until it was lost.
+fn left_behind(context: &RuleContext<'_>, replica: &ReplicaSet) -> Vec<RuleOutcome> {
+    let mut results = Vec::new();
+    for (node, primary) in &replica.left_behind {
+        if !replica.copies_on(node).any(|copy| copy.self_reported && copy.is_good()) {
+            continue;
+        }
+        let name = &replica.name;
+        let title = format!("DRBD {name}: copy on {node} may be old: {primary} was Primary without it");
+        let finding = warning(Rule::DrbdMayBeOld, Topic::from(name).on(node), title)
+            .meaning(format!("The copy is UpToDate, but lacks what {primary} has written since they lost contact"))
+            .help(Fix::advice(format!("bring {primary} back, and compare the copies before you write more")));
+        results.push(raise(context.with_evidence(Feed::Drbd, finding, [(node, "disk: UpToDate".to_owned())])));
+    }
+    results
 }
 
 /// Suspended I/O.

@@ -69,6 +69,7 @@ rules! {
     DrbdSplitBrain       "drbd-split-brain"       Drbd     case  -        -     -        -     -        -      -        -        -         Own(replication::replication);
     DrbdStandalone       "drbd-standalone"        Drbd     case  -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdTwoPrimaries     "drbd-two-primaries"     Drbd     0     -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
+    DrbdLastPrimary      "drbd-last-primary"      Drbd     0     -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
     CommitsHang          "commits-hang"           Status   0     -        -     -        -     -        -      Services -        -         Own(databases::copies);
     CopyAwaited          "copy-awaited"           Status   0     -        -     -        -     -        -      Copies   -        -         With(Rule::CommitsHang);
     OldPrimary           "old-primary"            Status   0     -        -     -        -     -        -      Copies   -        -         With(Rule::CommitsHang);
@@ -121,6 +122,7 @@ rules! {
     DrbdBehind           "drbd-behind"            Drbd     0     -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdResync           "drbd-resync"            Drbd     0     -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdDisconnected     "drbd-disconnected"      Drbd     2     -        -     -        Node  -        -      -        -        -         With(Rule::DrbdSplitBrain);
+    DrbdMayBeOld         "drbd-may-be-old"        Drbd     0     -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdOutdated         "drbd-outdated"          Drbd     case  -        -     -        Node  -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdNotUpToDate      "drbd-not-up-to-date"    Drbd     case  -        -     -        -     -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdCopiesMissing    "drbd-copies-missing"    Drbd     case  -        -     -        Node  -        -      -        -        -         With(Rule::DrbdSplitBrain);

@@ -4,6 +4,7 @@
 
 use super::Cluster;
 use crate::model::reports::connection::{Feed, Freshness};
+use crate::model::reports::observation::DrbdMode;
 use crate::model::reports::view::View;
 use crate::model::tools::corosync::QuorumStatus;
 use crate::wire::{NodeKey, Stamp};
@@ -21,10 +22,13 @@ impl Cluster {
     pub fn contradictions(&self, now: Stamp) -> Vec<Contradiction> {
         let mut all = Vec::new();
         for (node, view) in &self.views {
+            // A node that a peer has lost is asked by its cheapest tools. A stream of DRBD needs no question.
+            let lost = view.lost_since(Feed::Drbd);
+            let drbd_lost = lost.filter(|_| view.drbd_mode == Some(DrbdMode::Polled));
             for (feed, since) in [
-                (Feed::Corosync, view.votes_refuted_since().max(self.votes_doubted_since(view))),
+                (Feed::Corosync, view.votes_refuted_since().max(self.votes_doubted_since(view)).max(lost)),
                 (Feed::Pacemaker, view.status_contradicted_since().max(self.overtaken_since(node, view, now))),
-                (Feed::Drbd, view.roles_contradicted_since()),
+                (Feed::Drbd, view.roles_contradicted_since().max(drbd_lost)),
             ] {
                 all.extend(since.map(|since| Contradiction { node: node.clone(), feed, since }));
             }
@@ -45,12 +49,16 @@ impl Cluster {
         }
     }
 
-    /// Since when a status that counts has been overtaken: that of the source at once, and the DC's when it has had its time.
+    /// Since when a status that counts has been overtaken: that of the source at once, the DC's when it has had its time, and
+    /// each other one when the source falls silent.
     fn overtaken_since(&self, node: &NodeKey, view: &View, now: Stamp) -> Option<Stamp> {
         let since = view.answers.overtaken?;
         let is_source = self.state.source.as_ref().is_some_and(|(source, _)| source == node);
         let is_dc = view.name().is_some() && view.status()?.dc.name() == view.name();
-        (is_source || (is_dc && now.since(since) >= Freshness::LATE)).then_some(since)
+        let is_needed = self.source().is_some_and(|source| {
+            source.is_past(Feed::Pacemaker) || source.feed_freshness(Feed::Pacemaker, now) != Freshness::Live
+        });
+        (is_source || is_needed || (is_dc && now.since(since) >= Freshness::LATE)).then_some(since)
     }
 
     /// The last sign of another membership, for a watcher that cannot notice one.

@@ -1,6 +1,6 @@
 //! The DRBD status from one node, updated by events.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::tools::tool_value::ToolValue;
 use crate::model::values::bounds::{PEERS, RESOURCES, VOLUMES};
@@ -265,9 +265,19 @@ pub struct DrbdPolicies {
     pub minimum_redundancy: Option<Text>,
     /// The weakest `protocol` among its connections; `None`: DRBD's default, `C`.
     pub protocol: Option<Text>,
+    /// The node ids of the peers with `allow-remote-read no`, which have no vote in its quorum.
+    pub unreadable_peers: BTreeSet<u32>,
+    /// Those with `peer-tiebreaker no`, which have none if they are diskless on purpose.
+    pub no_tiebreakers: BTreeSet<u32>,
 }
 
 impl DrbdPolicies {
+    /// Whether the quorum of this node counts the peer with a node id.
+    pub(in crate::model) fn counts_vote(&self, id: u32, peer: &Peer) -> bool {
+        let is_diskless = peer.volumes.values().any(|volume| volume.client == Some(true));
+        !(self.unreadable_peers.contains(&id) || (is_diskless && self.no_tiebreakers.contains(&id)))
+    }
+
     /// The protocol if a write is acknowledged before it is on the peer's disk.
     pub fn weak_protocol(&self) -> Option<&Text> {
         self.protocol.as_ref().filter(|protocol| !protocol.eq_ignore_ascii_case("c"))
