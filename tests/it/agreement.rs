@@ -2,11 +2,14 @@
 //!
 //! `HATUI_FIRST_SEED` and `HATUI_SEEDS` choose other plays, and `HATUI_TRACE=1` prints their steps.
 
+mod assertions;
 mod budget;
 mod costs;
+mod frames;
 mod mishaps;
 mod outages;
 mod play;
+mod scenes;
 mod statements;
 mod truth;
 

@@ -8,6 +8,7 @@ use hatui_sim::{Fault, FaultTarget, Sim};
 use hatui_test_harness::random_cib::Rng;
 
 use super::play::Play;
+use super::truth::{HungTool, STATUS_TOOL, VOTES_TOOL};
 use crate::support::key_session::stage;
 
 #[derive(Debug, Clone, Copy)]
@@ -26,11 +27,14 @@ pub(super) enum Mishap {
     Clear {
         service: &'static str,
     },
-    /// An action of the open monitor.
+    /// These three are actions of the open monitor.
     OwnMove {
         service: &'static str,
         node: usize,
     },
+    OwnPromotion(usize),
+    OwnFencing(usize),
+    DrbdLinkCut,
     Slow {
         resource: &'static str,
         task: &'static str,
@@ -45,7 +49,7 @@ pub(super) enum Mishap {
     RecordsMissing(usize),
 }
 
-const TOOLS: [&str; 2] = ["crm_mon", "corosync-quorumtool"];
+const TOOLS: [&str; 2] = [STATUS_TOOL, VOTES_TOOL];
 
 impl Mishap {
     pub(super) fn draw(rng: &mut Rng, play: &Play) -> Self {
@@ -77,7 +81,7 @@ impl Mishap {
 }
 
 impl Play {
-    fn inject(&self, what: FaultTarget, repairs: bool) {
+    pub(super) fn inject(&self, what: FaultTarget, repairs: bool) {
         self.open.demo.with_sim(|sim| sim.inject(&Fault { what, repairs }));
     }
 
@@ -86,7 +90,8 @@ impl Play {
         let now = self.truth.now();
         let is_able = |node: &usize| now.nodes[*node].runs_pacemaker && now.nodes[*node].answers_ssh;
         let Some(node) = (0..self.nodes.len()).find(is_able) else { return };
-        let run = RunId(u64::MAX - self.truth.moments.len() as u64 * 100 - self.story.len() as u64);
+        self.commands_by_hand += 1;
+        let run = RunId(u64::MAX - self.commands_by_hand);
         let is_hung = self.hung_logins.contains(&node);
         self.open.demo.with_sim(|sim| {
             sim.hang_login(node, false);
@@ -98,6 +103,13 @@ impl Play {
     fn set_standby(&mut self, node: usize, value: &str) {
         let name = self.nodes[node].clone();
         self.run_by_hand(&["crm_attribute", "--node", name.as_str(), "--name", "standby", "--update", value]);
+    }
+
+    fn clear_bans(&mut self, service: &str) {
+        for node in self.nodes.clone() {
+            let ban = format!("<rsc_location id='cli-ban-{service}-on-{node}'/>");
+            self.run_by_hand(&["cibadmin", "--delete", "--xml-text", &ban]);
+        }
     }
 
     fn with_sim(&self, change: impl FnOnce(&mut Sim)) {
@@ -117,13 +129,16 @@ impl Play {
                 let name = self.nodes[node].clone();
                 self.run_by_hand(&["crm_resource", "--ban", "-r", service, "-N", name.as_str()]);
             }
-            Mishap::Clear { service } => self.run_by_hand(&["crm_resource", "--clear", "-r", service]),
-            Mishap::OwnMove { service, node } => self.move_by_key(service, node).await,
+            Mishap::Clear { service } => self.clear_bans(service),
+            Mishap::OwnMove { service, node } => self.act(&format!("resource move {service}"), node).await,
+            Mishap::OwnPromotion(node) => self.act("resource promote store-clone", node).await,
+            Mishap::OwnFencing(node) => self.act("node fence", node).await,
+            Mishap::DrbdLinkCut => self.with_sim(|sim| sim.cut_replication_link(0)),
             Mishap::Slow { resource, task, seconds } => {
                 self.with_sim(|sim| sim.slow_down_operation(resource, task, Duration::from_secs(seconds)));
             }
             Mishap::ToolHangs { node, tool } => {
-                self.hung_tools.push(node);
+                self.hung_tools.push(HungTool { node, tool });
                 self.with_sim(|sim| sim.hang_tool(node, tool, true));
             }
             Mishap::LoginHangs(node) => self.hang_login(node),
@@ -144,8 +159,8 @@ impl Play {
         }
     }
 
-    async fn move_by_key(&mut self, service: &str, node: usize) {
-        if self.preview(&format!("resource move {service} {}", self.nodes[node])).await {
+    async fn act(&mut self, action: &str, node: usize) {
+        if self.preview(&format!("{action} {}", self.nodes[node])).await {
             let Some(Stage::Ready { plan, .. }) = stage(&self.open.app) else { return };
             let name = plan.confirmation.name.clone();
             for effect in self.open.app.session.confirm_action(&name, true) {
@@ -184,7 +199,7 @@ impl Play {
             for mishap in mishaps.iter().filter(|_| round % 20 == 0) {
                 match *mishap {
                     Mishap::Standby(node) => self.set_standby(node, "off"),
-                    Mishap::Ban { service, .. } => self.run_by_hand(&["crm_resource", "--clear", "-r", service]),
+                    Mishap::Ban { service, .. } => self.clear_bans(service),
                     _ => {}
                 }
             }

@@ -17,19 +17,20 @@ use hatui_model::observe::FeedOptions;
 use hatui_sim::{Scenario, Sim};
 use hatui_ui::ui::Appearance;
 
+use super::frames::{Frame, FrameReader};
 use super::mishaps::Mishap;
 use super::statements::{Progress, Statement};
-use super::truth::{Moment, Truth};
+use super::truth::{HungTool, Moment, Truth};
 use crate::support::key_session::{Session, monitored_nodes, stage};
 use crate::support::paint::{painted, screen_text};
 
 pub(super) const START: Stamp = Stamp::from_secs(1_767_621_600);
 
-/// The monitor is judged at this interval, which is that of its ticks.
+/// The statement of the monitor is judged at this interval, which is that of its ticks. Its frames are judged after each event.
 const STEP: Duration = Duration::from_millis(500);
 
 /// The simulator is read after each of its events, so that no state is missed. A command of the monitor can add an earlier one.
-const LONGEST_SAMPLE: Duration = Duration::from_millis(50);
+pub(super) const LONGEST_SAMPLE: Duration = Duration::from_millis(50);
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Setting {
@@ -38,19 +39,30 @@ pub(super) struct Setting {
     pub(super) has_late_nodes: bool,
 }
 
+#[derive(Debug)]
+pub(super) struct Complaint {
+    pub(super) at: Stamp,
+    /// The view, and what is wrong with it.
+    pub(super) text: String,
+}
+
 pub(super) struct Play {
     pub(super) setting: Setting,
     pub(super) nodes: Vec<NodeKey>,
     pub(super) open: Session,
     pub(super) truth: Truth,
     pub(super) story: Vec<(Stamp, Mishap)>,
-    pub(super) hung_tools: Vec<usize>,
+    pub(super) hung_tools: Vec<HungTool>,
     pub(super) hung_logins: Vec<usize>,
+    pub(super) commands_by_hand: u64,
     pub(super) compared_costs: usize,
     /// When the monitor has asked for the history by itself.
     pub(super) history_readings: Vec<Stamp>,
+    /// All frames of the open monitor that differ from the one before.
+    pub(super) frames: Vec<Frame>,
+    frame_reader: FrameReader,
     progress: Progress,
-    complaints: Vec<String>,
+    pub(super) complaints: Vec<Complaint>,
     is_traced: bool,
     traced: String,
 }
@@ -66,8 +78,13 @@ fn monitor(demo: SimulatedCluster, clock: Clock, options: FeedOptions) -> Sessio
 
 impl Play {
     pub(super) async fn start(setting: Setting, seed: u64) -> Self {
+        Self::start_in(&Scenario::named(setting.scenario).unwrap(), setting, seed).await
+    }
+
+    /// The same in a variant of the setting's scenario.
+    pub(super) async fn start_in(scenario: &Scenario, setting: Setting, seed: u64) -> Self {
         let clock = Clock::starting_at(START);
-        let mut sim = Sim::with_records(&Scenario::named(setting.scenario).unwrap(), seed, START);
+        let mut sim = Sim::with_records(scenario, seed, START);
         let nodes = sim.nodes();
         if setting.has_sudo_rules {
             sim.use_sudo_rules();
@@ -80,12 +97,15 @@ impl Play {
         open.until_live().await;
         let mut play = Self {
             setting,
+            frames: Vec::new(),
+            frame_reader: FrameReader::new(&open.app, &nodes),
             nodes,
             open,
             truth: Truth::default(),
             story: Vec::new(),
             hung_tools: Vec::new(),
             hung_logins: Vec::new(),
+            commands_by_hand: 0,
             compared_costs: 0,
             history_readings: Vec::new(),
             progress: Progress::default(),
@@ -106,15 +126,17 @@ impl Play {
     /// Only the first complaint of a kind is kept.
     pub(super) fn complain(&mut self, view: &str, complaint: &str) {
         let text = format!("{view}: {complaint}");
-        if !self.complaints.iter().any(|known| known.ends_with(&text)) {
-            self.complaints.push(format!("{:.1?} {text}", self.open.clock.now().since(START)));
+        if self.complaints.iter().all(|known| known.text != text) {
+            self.complaints.push(Complaint { at: self.open.clock.now(), text });
         }
     }
 
     pub(super) fn report(&self) -> Option<String> {
         let story: Vec<_> =
             self.story.iter().map(|(at, mishap)| format!("{:.1?} {mishap:?}", at.since(START))).collect();
-        let text = format!("{:?} {story:?}\n  {}", self.setting, self.complaints.join("\n  "));
+        let complaints: Vec<_> =
+            self.complaints.iter().map(|own| format!("{:.1?} {}", own.at.since(START), own.text)).collect();
+        let text = format!("{:?} {story:?}\n  {}", self.setting, complaints.join("\n  "));
         (!self.complaints.is_empty()).then_some(text)
     }
 
@@ -131,7 +153,7 @@ impl Play {
     }
 
     async fn step(&mut self) {
-        let Self { open, truth, hung_tools, hung_logins, .. } = self;
+        let Self { open, truth, hung_tools, hung_logins, frame_reader, .. } = self;
         let (demo, clock) = (open.demo.clone(), open.clock);
         let sample = async {
             let end = clock.now() + STEP;
@@ -142,15 +164,29 @@ impl Play {
                 truth.moments.push(demo.with_sim(|sim| Moment::of(sim, clock.now(), tools, logins)));
             }
         };
-        tokio::join!(open.pass(STEP), sample);
+        let mut frames = Vec::new();
+        tokio::join!(open.pass_with_frames(STEP, |app| frames.push(frame_reader.read(app))), sample);
         if self.is_traced {
             self.trace();
+        }
+        for frame in frames {
+            self.judge_frame(frame);
         }
         let mut progress = core::mem::take(&mut self.progress);
         for fault in self.faults_of_monitor(&self.open.app, &mut progress) {
             self.complain("open monitor", &fault);
         }
         self.progress = progress;
+    }
+
+    fn judge_frame(&mut self, frame: Frame) {
+        for fault in self.frame_reader.faults(&frame, &self.truth) {
+            self.complain("frame", &fault);
+        }
+        if self.frames.last().is_none_or(|last| last.differs_from(&frame)) {
+            self.say(&format!("frame of {:.2?}: {frame}", frame.at.since(START)));
+            self.frames.push(frame);
+        }
     }
 
     pub(super) fn say(&self, line: &str) {

@@ -11,12 +11,7 @@ use hatui_ui::report;
 use hatui_ui::report::check::{self, CheckOptions};
 use serde_json::Value;
 
-use super::truth::{Moment, Truth};
-
-const LATE: Duration = Duration::from_secs(5);
-
-/// The interval of the queries that vouch for the status and for the votes.
-const QUERY_INTERVAL: Duration = Duration::from_mins(1);
+use super::truth::{LATE, Moment, STATUS_TOOL, Truth, VOTES_TOOL};
 
 /// From this length on, a stop counts as one that hangs.
 const LONG_STOP: Duration = Duration::from_secs(15);
@@ -68,6 +63,13 @@ impl Claim {
             Self::Locations(_) => "constraints".to_owned(),
             Self::Quorum(_) => "quorum".to_owned(),
             Self::Members(_) => "members".to_owned(),
+        }
+    }
+
+    fn tool(&self) -> &'static str {
+        match self {
+            Self::Places { .. } | Self::Down { .. } | Self::Locations(_) => STATUS_TOOL,
+            Self::Quorum(_) | Self::Members(_) => VOTES_TOOL,
         }
     }
 
@@ -171,7 +173,7 @@ impl Statement {
             faults.push("no status, though a node can report".to_owned());
         }
         for claim in &self.claims {
-            let allowed = truth.of_last(if truth.has_hung_tool() { LATE + QUERY_INTERVAL } else { LATE });
+            let allowed = truth.of_last(truth.allowed_delay(claim.tool()));
             let mut matching =
                 allowed.iter().filter(|moment| moment.rings.iter().any(|ring| claim.holds(ring, moment)));
             if matching.clone().next().is_none() {
@@ -198,7 +200,7 @@ impl Statement {
         };
         let may_pass = |moment: &Moment| moment.rings.iter().any(|ring| ring.has_quorum && !hangs(ring, moment.at));
         if self.exit_code == 0
-            && !truth.has_hung_tool()
+            && !truth.has_hung(STATUS_TOOL)
             && !truth.of_last(LATE).iter().any(may_pass)
             && !self.claims.is_empty()
         {
