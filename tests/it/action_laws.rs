@@ -77,6 +77,9 @@ struct Play {
     session: Session,
     pause: Duration,
     is_killed: bool,
+    has_misbehaved: bool,
+    /// For how long the action ran.
+    duration: Duration,
 }
 
 impl Case {
@@ -226,16 +229,26 @@ async fn play(case: Case) -> Play {
         type_command(&mut session, action);
         session.confirm(action).await;
     }
-    let mut play = Play { case, session, pause: Duration::ZERO, is_killed: false };
+    let mut play = Play {
+        case,
+        session,
+        pause: Duration::ZERO,
+        is_killed: false,
+        has_misbehaved: false,
+        duration: Duration::ZERO,
+    };
+    let confirmed = play.session.clock.now();
     play.pass(case.mishap_after).await;
     if play.is_running() || case.action.is_none() {
         play.misbehave().await;
+        play.has_misbehaved = true;
     }
     let began = play.session.clock.now();
     while play.is_running() {
         play.require(play.session.clock.now().since(began) < LIMIT, "an action ends");
         play.pass(STEP).await;
     }
+    play.duration = play.session.clock.now().since(confirmed);
     if play.is_killed {
         play.pass(Duration::from_mins(3)).await;
     } else {
@@ -245,12 +258,15 @@ async fn play(case: Case) -> Play {
 }
 
 #[tokio::main(flavor = "current_thread", start_paused = true)]
-async fn judge(case: Case) -> bool {
-    let plain = play(Case { mishap: Mishap::Nothing, ..case }).await;
+async fn judge(mut case: Case) -> bool {
+    let plain = play(Case { mishap: Mishap::Nothing, mishap_after: Duration::ZERO, ..case }).await;
     plain.require(dialog(&plain.session.app).contains(": done in"), "an action without a mishap is done");
+    // A mishap after the end of the action would test nothing.
+    case.mishap_after = Duration::from_millis((case.mishap_after.as_millis() % plain.duration.as_millis()) as u64);
     let plain = plain.pause;
     let allowance = case.allowance(plain).await;
     let play = play(case).await;
+    play.require(play.has_misbehaved, "the mishap comes while the action runs");
     if let Some(bound) = allowance.map(|allowance| plain + allowance + SPREAD) {
         play.require(play.pause <= bound, &format!("a pause of {:?} is at most {bound:?}", play.pause));
     }

@@ -250,7 +250,18 @@ impl Play {
         }
     }
 
+    /// The outages that the preview has announced, as far as the run needs them. A preview cannot excuse more.
     fn announced_outages(&self) -> usize {
+        let returns = if self.case.prefers_first { 2 } else { 0 };
+        let needed = match self.case.run {
+            // The service leaves each node once.
+            Run::Rolling(_) => 2,
+            Run::Drill(key) => usize::from(!"lP".contains(key)),
+        };
+        self.outages_in_preview().min(needed + returns)
+    }
+
+    fn outages_in_preview(&self) -> usize {
         // Pacemaker can begin a return, give it up when DRBD's scores change, and begin it again.
         let repeats = usize::from(self.announced.contains("its return"));
         repeats
