@@ -70,7 +70,9 @@ def play_steps(arguments: argparse.Namespace, program: Path, out: Path) -> bool:
         Player(Hatui(program), Baseline(arguments.suite), report, arguments.steps, arguments.minutes * 60).play(episodes)
     finally:
         print(report.summary(), flush=True)
-    return bool(report.breached)
+    if report.has_too_few_comparisons:
+        print("BREACH: the views were compared after fewer than half of the steps", flush=True)
+    return bool(report.breached) or report.has_too_few_comparisons
 
 
 def play_runs(arguments: argparse.Namespace, program: Path, out: Path) -> bool:

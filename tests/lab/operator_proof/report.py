@@ -44,6 +44,11 @@ class Report:
     def seconds(self) -> float:
         return time.monotonic() - self.began
 
+    @property
+    def has_too_few_comparisons(self) -> bool:
+        """Law (m) holds trivially where the cluster never rests."""
+        return self.compared * 2 < len(self.steps)
+
     def add_comparison(self, seconds: float, *, is_judged: bool) -> None:
         self.compared += is_judged
         self.comparing_seconds += seconds

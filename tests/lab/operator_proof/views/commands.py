@@ -1,6 +1,5 @@
 """Reads the facts from the output of hatui's commands."""
 
-import json
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -29,7 +28,6 @@ VERDICTS = {0: "healthy", 1: "degraded", 2: "critical", 3: UNKNOWN}
 ANSWERS = {"yes": YES, "no": NO, "confined": NO, "not-checked": UNKNOWN}
 SAMPLE = re.compile(r"^(\w+)\{(.*)\} (\S+)$", re.MULTILINE)
 LABEL = re.compile(r'(\w+)="([^"]*)"')
-PAUSE = re.compile(r'\bwrites [^"]*\bpause|"writes_pause": \["')
 
 
 def verdict_of(output: Output) -> str:
@@ -147,11 +145,11 @@ def read_what_if(node: str, output: Output, reference: Reference) -> Facts:
 
 
 def read_preview(node: str, output: Output, reference: Reference) -> Facts:
-    """A fencing that hatui refuses has no cost."""
+    """A fencing that hatui refuses without a forecast has no cost, but only if the cluster gives a reason for that."""
     plan = output.document
-    if plan.get("state") == "refused":
-        return {}
     forecast = plan.get("forecast")
+    if plan.get("state") == "refused" and not forecast and not reference.can_fence:
+        return {}
     if not forecast:
         return unknown_cost(node)
     interrupted = {reference.services.get(name, name) for name in forecast["interrupted"]}
@@ -166,5 +164,5 @@ def read_preview(node: str, output: Output, reference: Reference) -> Facts:
         Takeover(name, yes_no(name not in down), [one["node"] for one in serving if reference.services.get(one["resource"]) == name])
         for name in down | interrupted
     ]
-    pauses = bool(PAUSE.search(json.dumps(plan)))
+    pauses = bool(plan["preview"]["write_pause"])
     return simulated_cost(node, takeovers, reference, fails=bool(down or forecast["old_copies"]), pauses=pauses)

@@ -33,6 +33,8 @@ class Reference:
     # The top-level resource of each primitive, without the fence devices.
     services: dict[str, str] = field(default_factory=dict)
     volumes: set[str] = field(default_factory=set)
+    # Whether fencing is enabled, each fence device runs, and a second member is online.
+    can_fence: bool = False
 
     @property
     def members(self) -> list[str]:
@@ -115,6 +117,10 @@ def read_reference() -> Reference:
     has_dc = bool(status.findall(".//current_dc[@present='true']"))
     has_unclean_node = bool(status.findall("nodes/node[@unclean='true']"))
     reference = Reference(status.find("nodes") is not None, has_dc, has_unclean_node, online, read_votes())
+    devices = [part for part in status.iter("resource") if part.get("resource_agent", "").startswith("stonith:")]
+    is_enabled = bool(status.findall(".//cluster_options[@stonith-enabled='true']"))
+    have_started = bool(devices) and all(part.get("active") == "true" for part in devices)
+    reference.can_fence = is_enabled and have_started and len(reference.members) > 1
     for service in status.findall("resources/*"):
         name = service.attrib["id"]
         agents = {part.attrib["id"].partition(":")[0]: part.attrib["resource_agent"] for part in service.iter("resource")}
