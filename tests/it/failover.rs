@@ -147,15 +147,16 @@ async fn disconnected_copy_prevents_the_failover_of_its_service() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn data_of_a_dead_node_is_last_known_from_the_moment_it_is_lost() {
+async fn data_of_a_dead_node_is_unknown_from_the_moment_it_is_lost() {
     let mut session = checked("two-nodes").await;
     session.demo.inject('k').unwrap();
     wait(&mut session, "the lost node", |app| has_finding(app, "node-unclean")).await;
     let first = screen(&mut session, 140, 44);
-    assert!(first.contains("ha-node-1 was Connected") && !first.contains("ha-node-1: connected"), "{first}");
-    wait(&mut session, "the new ring", |app| app.session.live().state().is_partitioned()).await;
+    assert!(!first.contains("Connected") && !first.contains("ha-node-1: connected"), "{first}");
+    let has_new_ring = |app: &App| app.session.live().state().quorum.iter().any(|quorum| quorum.members.len() == 1);
+    wait(&mut session, "the new ring", has_new_ring).await;
     let second = screen(&mut session, 140, 44);
-    assert!(second.contains("partition 2  last known"), "{second}");
+    assert!(!second.contains("partition 2"), "{second}");
 }
 
 #[tokio::test(start_paused = true)]
