@@ -148,20 +148,13 @@ impl Sim {
         }
     }
 
-    /// The role of each primitive that is active on a node. An operation counts once a ring has recorded its beginning.
+    /// The role of each primitive that is active on a node.
     pub fn role_truths(&self) -> BTreeSet<RoleTruth> {
         let mut roles = BTreeSet::new();
         for (node, machine) in self.world.machines.iter().enumerate() {
             for (resource, instance) in machine.lrm.iter().filter(|(_, instance)| instance.is_active()) {
                 let role = instance.pending.and_then(AgentTask::pending_role).unwrap_or(instance.role.name());
                 roles.insert(RoleTruth { node, resource: resource.clone(), role });
-            }
-        }
-        for (node, status) in self.world.partitions.values().flat_map(|ring| &ring.status.nodes) {
-            for (resource, instance) in &status.instances {
-                if let Some(role) = instance.pending.and_then(AgentTask::pending_role) {
-                    roles.insert(RoleTruth { node: *node, resource: resource.clone(), role });
-                }
             }
         }
         roles

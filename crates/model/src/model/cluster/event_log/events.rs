@@ -119,7 +119,7 @@ impl EventLog {
             let mut lines = match (key, before(key)) {
                 (FactKey::Resource(id), Some(before)) => {
                     let has_run_on = |node: &NodeName| self.starts.has_same(&starts, id, node);
-                    placement_lines(id, before, Some(&reported.fact), has_run_on)
+                    placement_lines(id, before, Some(&reported.fact), status, has_run_on)
                 }
                 (key, before) => changed(key, before, Some(&reported.fact)),
             };
@@ -233,7 +233,7 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
             let joined = after.difference(before).map(|name| line(name, "joined the membership", Info));
             lost.chain(joined).collect()
         }
-        (FactKey::Resource(id), Some(before), _) => placement_lines(id, before, after, |_| false),
+        (FactKey::Resource(id), Some(before), _) => placement_lines(id, before, after, None, |_| false),
         // Fencing from before the start comes from the history.
         (FactKey::Fencing(name), _, Some(Fact::Fencing { description, is_pending, has_failed }))
             if before.is_some() || *is_pending =>
@@ -249,12 +249,18 @@ fn placement_lines(
     id: &ResourceId,
     before: &Fact,
     after: Option<&Fact>,
+    status: Option<&PacemakerStatus>,
     has_run_on: impl Fn(&NodeName) -> bool,
 ) -> Vec<EventLine> {
     let (before, after) = (roles(Some(before)), roles(after));
     let left = before.keys().filter(|node| !after.contains_key(*node));
     let mut lines: Vec<EventLine> = left.map(|node| line(id, format!("Stopped on {node}"), Info)).collect();
     for (node, role) in after.iter().filter(|(node, role)| before.get(*node) != Some(*role)) {
+        // A resource has one role for all its nodes, and a fence device starts elsewhere before its lost node is fenced.
+        let member = status.and_then(|status| status.member(node));
+        if member.is_some_and(|member| member.state() == NodeState::UncleanOffline) {
+            continue;
+        }
         let still = if has_run_on(node) { "still " } else { "" };
         lines.push(line(id, format!("{still}{role} on {node}"), Info));
     }
