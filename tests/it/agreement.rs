@@ -6,6 +6,7 @@ mod assertions;
 mod budget;
 mod costs;
 mod frames;
+mod known_defects;
 mod mishaps;
 mod outages;
 mod play;
@@ -15,27 +16,9 @@ mod truth;
 
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
+use known_defects::KNOWN_DEFECTS;
 use mishaps::Mishap;
 use play::{Play, Setting};
-
-/// The known defects, each with the seeds that fail for it.
-const KNOWN_DEFECTS: &[(&str, &[u64])] = &[
-    (
-        "an outage is missing or has a wrong length, if a frozen node thaws before it is fenced",
-        &[
-            12, 10114, 10319, 10329, 10415, 10432, 10534, 10571, 11029, 11032, 11152, 11426, 11447, 11502, 20078,
-            20134, 20154, 20175, 20291, 20305, 20543, 20612, 20621, 20702, 20925, 20980, 20995, 21382, 21911, 21953,
-        ],
-    ),
-    ("the same, if a second fault follows in the recovery", &[10008, 10468, 20234, 20338, 21313, 21475]),
-    ("an outage has a wrong length, if it ends while all logins hang", &[11572, 21131, 21151, 21413]),
-    ("the votes stay old beside a corosync-quorumtool that hangs", &[10220, 20198]),
-    ("under the sudo rules, a status is late while nodes leave or join", &[10257, 10525, 20808, 20976, 21579, 21657]),
-    ("there is no status for a moment, if a tool hangs on the only node that is left", &[20081, 20832]),
-    ("the constraints are old for a moment after a change of the source", &[11377, 21197]),
-    ("a new monitor that reaches only a joining node shows the services as stopped", &[10553]),
-    ("the monitor and status differ on a volume's failover beside a login that hangs", &[20209]),
-];
 
 const PAIR: Setting = Setting { scenario: "two-nodes", has_sudo_rules: false, has_late_nodes: false };
 
@@ -68,15 +51,27 @@ async fn random_play(seed: u64) -> Play {
 async fn all_views_agree_in_random_plays() {
     let mut failed = Vec::new();
     for seed in seeds(case_count(4, 16).into()) {
-        let report = random_play(seed).await.report();
-        match (report, KNOWN_DEFECTS.iter().find(|(_, known)| known.contains(&seed))) {
-            (Some(report), None) => eprintln!("seed {seed}: {report}"),
-            (None, Some((defect, _))) => eprintln!("seed {seed} passes, and is listed for: {defect}"),
-            _ => continue,
+        let mut play = random_play(seed).await;
+        for defect in play.take_known_defects() {
+            eprintln!("seed {seed} shows a known defect: {defect}");
         }
-        failed.push(seed);
+        if let Some(report) = play.report() {
+            eprintln!("seed {seed}: {report}");
+            failed.push(seed);
+        }
     }
     assert!(failed.is_empty(), "{failed:?}");
+}
+
+/// A defect that is mended must leave the list.
+#[tokio::test(start_paused = true)]
+async fn each_known_defect_shows_in_its_seed() {
+    for defect in KNOWN_DEFECTS.iter().take(case_count(1, u32::MAX) as usize) {
+        let mut play = random_play(defect.seed).await;
+        let shown = play.take_known_defects();
+        assert!(shown.contains(defect.description), "seed {} no longer shows that {}", defect.seed, defect.description);
+        play.assert_agreement();
+    }
 }
 
 #[tokio::test(start_paused = true)]

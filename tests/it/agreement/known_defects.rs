@@ -1,0 +1,93 @@
+//! The defects that the judge is known to find, each by its symptom. `docs/reference/tested.md` names them for users.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use super::play::{Complaint, Play};
+use super::truth::{Moment, VOTES_TOOL};
+
+pub(super) struct KnownDefect {
+    pub(super) description: &'static str,
+    /// A random play that shows it.
+    pub(super) seed: u64,
+    /// Whether a complaint is its symptom, in the circumstances that cause it.
+    explains: fn(&Complaint, &Play) -> bool,
+}
+
+pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
+    KnownDefect {
+        description: "the votes stay old for a while after corosync-quorumtool has hung",
+        seed: 20198,
+        explains: |complaint, play| {
+            complaint.has_any(&["too late or wrong: Quorum", "too late or wrong: Members"])
+                && before(complaint, play, 20).iter().flat_map(|own| &own.hung_tools).any(|own| own.tool == VOTES_TOOL)
+        },
+    },
+    KnownDefect {
+        description: "under the sudo rules, status and votes are late while a node leaves or joins",
+        seed: 20976,
+        explains: |complaint, play| {
+            complaint.has_any(&["open monitor: too late or wrong", "has not held: MustBeFenced"])
+                && play.setting.has_sudo_rules
+                && have_members_changed(before(complaint, play, 15))
+        },
+    },
+    KnownDefect {
+        description: "the constraints are old for a moment after the login to the source has hung",
+        seed: 21197,
+        explains: |complaint, play| {
+            complaint.has_any(&["too late or wrong: Locations"]) && has_hung_login(before(complaint, play, 10))
+        },
+    },
+    KnownDefect {
+        description: "a new monitor that reaches only a joining node shows the services as stopped",
+        seed: 10553,
+        explains: |complaint, play| {
+            let recent = before(complaint, play, 15);
+            complaint.has_any(&["new monitor: too late or wrong: Places", "new monitor: too late or wrong: Down"])
+                && has_hung_login(recent)
+                && have_members_changed(recent)
+        },
+    },
+    KnownDefect {
+        description: "the monitor and status differ on the next failover after a login has hung",
+        seed: 20209,
+        explains: |complaint, play| {
+            complaint.has_any(&[" in the monitor, "]) && has_hung_login(before(complaint, play, 30))
+        },
+    },
+];
+
+/// The moments of some seconds before a complaint.
+fn before<'a>(complaint: &Complaint, play: &'a Play, seconds: u64) -> &'a [Moment] {
+    play.truth.between(complaint.at.before(Duration::from_secs(seconds)), complaint.at)
+}
+
+fn has_hung_login(moments: &[Moment]) -> bool {
+    moments.iter().any(|moment| !moment.hung_logins.is_empty())
+}
+
+fn have_members_changed(moments: &[Moment]) -> bool {
+    let members = |moment: &Moment| Vec::from_iter(moment.rings.iter().map(|ring| ring.members.clone()));
+    moments.array_windows().any(|[earlier, later]| members(earlier) != members(later))
+}
+
+impl Complaint {
+    fn has_any(&self, parts: &[&str]) -> bool {
+        parts.iter().any(|part| self.text.contains(part))
+    }
+}
+
+impl Play {
+    /// Removes the complaints that a known defect explains, and returns these defects.
+    pub(super) fn take_known_defects(&mut self) -> BTreeSet<&'static str> {
+        let mut shown = BTreeSet::new();
+        for complaint in core::mem::take(&mut self.complaints) {
+            match KNOWN_DEFECTS.iter().find(|defect| (defect.explains)(&complaint, self)) {
+                Some(defect) => _ = shown.insert(defect.description),
+                None => self.complaints.push(complaint),
+            }
+        }
+        shown
+    }
+}
