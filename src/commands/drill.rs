@@ -7,7 +7,7 @@ use std::process::ExitCode;
 use color_eyre::eyre;
 
 use super::confirmation::NOT_CONFIRMED;
-use super::output::prose_width;
+use super::output::{prose_width, terminal_size};
 use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
 use crate::app::NextScreen;
@@ -316,6 +316,11 @@ impl DrillCall<'_> {
         if self.args.query.json {
             print(&report.json())?;
         } else if files.is_some() {
+            // A long record scrolls its verdict off the terminal, where the prompt needs a row too.
+            if terminal_size().is_some_and(|size| page.line_count() >= size.rows) {
+                page.blank();
+                report.record().put_verdict(&mut page);
+            }
             self.write(page);
         }
         is_kept.map(|_| ExitCode::from(report.exit_code()))

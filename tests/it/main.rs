@@ -74,6 +74,7 @@ mod stage_laws;
 mod standby;
 mod status_height;
 mod steps;
+mod stillness;
 mod support;
 mod text_is_harmless;
 mod times;

@@ -39,7 +39,10 @@ async fn a_stop_after_a_fencing_does_not_bring_back_the_view_of_the_dead_node() 
     for old in ["quorum yes", "ha-node-1 pending", "was Promoted", "API error", "stack not running", "cmapctl"] {
         assert!(!screen.contains(old), "{old}\n{screen}");
     }
-    assert!(screen.contains("UNKNOWN  stopped by hatui at 14:0") && screen.contains("; O starts it"), "{screen}");
+    assert!(
+        screen.contains("UNKNOWN           stopped by hatui at 14:0") && screen.contains("; O starts it"),
+        "{screen}"
+    );
 }
 
 #[tokio::test(start_paused = true)]

@@ -6,6 +6,7 @@ pub(crate) mod hostile;
 pub(crate) mod key_session;
 pub(crate) mod last_words;
 pub(crate) mod paint;
+pub(crate) mod positions;
 #[path = "../../crates/provision/tests/plans/support/mod.rs"]
 pub(crate) mod provisioning;
 pub(crate) mod replicated;

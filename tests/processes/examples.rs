@@ -119,3 +119,16 @@ fn outputs_are_those_of_the_demo() {
         differences.concat()
     );
 }
+
+#[test]
+fn a_drill_that_fills_the_terminal_ends_with_its_verdict() {
+    for (rows, verdicts) in [(24, 2), (150, 1)] {
+        let drill = "hatui drill --only power --confirm my_cluster --demo two-nodes";
+        let mut terminal = paused::shell(&format!("stty rows {rows}; {drill}"));
+        assert_eq!(terminal.wait_for_exit(paused::TIMEOUT_S), 0);
+        let screen = terminal.screen();
+        let is_verdict = |line: &str| line.starts_with("Drill of web on my_cluster (SIMULATED) passed");
+        assert_eq!(screen.lines().filter(|line| is_verdict(line)).count(), verdicts, "{screen}");
+        assert_eq!(screen.trim_end().lines().last().is_some_and(is_verdict), verdicts == 2, "{screen}");
+    }
+}

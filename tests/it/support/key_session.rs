@@ -293,6 +293,20 @@ impl Session {
         self.handle(ClusterEvent::Tick);
     }
 
+    /// Lets one tick's time pass, and calls `draw` whenever the screen would get a frame.
+    pub(crate) async fn pass_with_frames(&mut self, mut draw: impl FnMut(&mut App)) {
+        let end = Instant::now() + Duration::from_millis(500);
+        let mut is_over = false;
+        while !is_over {
+            let event = timeout_at(end, self.events.recv()).await;
+            is_over = event.is_err();
+            self.handle(event.map_or(ClusterEvent::Tick, Option::unwrap));
+            if self.app.session.take_changed() {
+                draw(&mut self.app);
+            }
+        }
+    }
+
     /// Waits until hatui quits.
     pub(crate) async fn until_quit(&mut self, limit: Duration) {
         let start = Instant::now();

@@ -13,7 +13,7 @@
 //! - **The footer asks the planner** (`footer`), so it has no rules of its own about what is refused. It keeps the answers
 //!   until the cluster changes. The menu asks when it opens.
 //! - **The app needs no layout of the overview.** Drawing records what is where, so a mouse event names its target.
-//!   ASCII is a translation of the finished screen.
+//!   The app only remembers what needs room (`shape.rs`), so that the screen holds still. ASCII is a translation of the finished screen.
 //! - **Text is harmless.** A key that changes, cancels or ends something only requests an `Act` (`acts.rs`).
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
 //!   that does not mark them.
@@ -45,6 +45,7 @@ mod paste;
 mod rolling;
 pub mod screen;
 mod service;
+mod shape;
 mod stage;
 mod subject;
 pub mod tabs;
@@ -56,6 +57,7 @@ pub use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
 use event::FaultOffer;
 pub use history::{HistoryState, PanelPlace, PanelView};
 pub use palette::{MAX_COMPLETIONS, completions};
+pub use shape::{OverviewShape, TroubleRoom};
 pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure};
 pub use subject::{Pane, Row, Subject};
 
@@ -79,6 +81,7 @@ pub struct App {
     run_record: Vec<crate::text::Line>,
     covered_filter: Option<screen::CoveredFilter>,
     folds: folding::FoldChoices,
+    shape_memory: shape::ShapeMemory,
     planned: footer::PlannedActions,
     clusters: clusters::ClusterList,
     config: configure::ConfigScreen,
@@ -110,6 +113,7 @@ impl App {
             run_record: Vec::new(),
             covered_filter: None,
             folds: folding::FoldChoices::new(),
+            shape_memory: shape::ShapeMemory::default(),
             planned: footer::PlannedActions::default(),
             clusters: clusters::ClusterList::default(),
             config: configure::ConfigScreen::default(),

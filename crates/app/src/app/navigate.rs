@@ -28,7 +28,7 @@ impl App {
     /// The rows of a pane that match the filter, with their parents.
     pub fn rows(&self, pane: Pane) -> Vec<Row> {
         let screen = self.screen();
-        let mut rows = subject::rows(self.cluster(), pane, Folding { screen, choices: &self.folds });
+        let mut rows = self.unfiltered_rows(pane);
         if !screen.filter.is_empty() {
             // Parents of a match stay, to show where it belongs.
             let mut below = 0;
@@ -43,6 +43,10 @@ impl App {
             rows.reverse();
         }
         rows
+    }
+
+    pub(super) fn unfiltered_rows(&self, pane: Pane) -> Vec<Row> {
+        subject::rows(self.cluster(), pane, Folding { screen: self.screen(), choices: &self.folds })
     }
 
     /// Whether a row matches the filter.

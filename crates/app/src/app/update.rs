@@ -127,6 +127,9 @@ impl App {
             self.tell_removal(&before);
         }
         self.select_awaited_service();
+        if self.screen.is_drawn {
+            self.remember_shape();
+        }
         self.follow_news();
         self.poll_rolling();
     }

@@ -181,7 +181,7 @@ impl PageBuilder {
         self.layout
     }
 
-    pub(crate) fn line_count(&self) -> usize {
+    pub fn line_count(&self) -> usize {
         self.lines.len()
     }
 

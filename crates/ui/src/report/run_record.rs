@@ -75,9 +75,14 @@ impl RunRecord {
         self.sections.iter().filter(|section| !section.rows.is_empty())
     }
 
-    pub fn put_text(&self, page: &mut PageBuilder) {
+    /// The first line of the text.
+    pub fn put_verdict(&self, page: &mut PageBuilder) {
         let tone = [Tone::Good, Tone::Warn].get(usize::from(self.exit_code)).copied().unwrap_or(Tone::Bad);
         page.put(Line::of(tone, &self.verdict));
+    }
+
+    pub fn put_text(&self, page: &mut PageBuilder) {
+        self.put_verdict(page);
         if !self.summary.is_empty() {
             page.blank();
             self.put_summary(page);

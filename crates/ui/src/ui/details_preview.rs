@@ -13,8 +13,10 @@ use crate::text::{Line, Tone};
 
 /// Draws the details.
 pub(super) fn draw(buffer: &mut Buffer, details: DetailsArea, scene: &Scene<'_>) {
-    let Some(subject) = scene.app.selected() else { return };
     let area = details.area;
+    // The frame stays while nothing is selected, as when the last finding is gone.
+    frame(buffer, (area, details.boxed), scene.frame(false), (&Line::default(), &Line::default()), scene);
+    let Some(subject) = scene.app.selected() else { return };
     let row = Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };
     let inner = if details.boxed { area.inner(Margin::new(2, 1)) } else { row.inner(Margin::new(1, 0)) };
     let overlay = Overlay::Details { subject, scroll: 0 };

@@ -15,6 +15,13 @@ use crate::model::cluster::headline::verdict_word;
 use crate::session::ClusterKind;
 use crate::text::{Line, Tone, clock, first_fitting};
 
+/// From this width on, the badge has room for the longest verdict. Below it, that is shortened.
+const WIDE_BADGE: u16 = 120;
+
+/// The columns of the word in the badge: of `PARTLY MONITORED`, and of `CRITICAL`.
+const LONG_WORD: usize = 16;
+const SHORT_WORD: usize = 8;
+
 /// Draws the header.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     if super::overlays::is_for_audience(scene) {
@@ -71,16 +78,17 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String
         let text = if short { format!(" PAUSED {at} ") } else { format!(" PAUSED since {at} ") };
         banners.push((ScreenPart::Paused, text));
     }
-    if let Some(moment) = scene.app.recorded_moment() {
-        banners.push((ScreenPart::Paused, format!(" PAST {moment} ")));
-    } else if scene.app.session.is_read_only() {
-        banners.push((ScreenPart::Banner, " READ-ONLY ".to_owned()));
-    }
+    // The labels that come and go stand at the left, where they move no other one.
     if is_in_maintenance(scene) && !is_only_in_maintenance(scene) {
         banners.push((ScreenPart::Paused, " MAINTENANCE ".to_owned()));
     }
     if scene.app.session.is_drill_on_stage() {
         banners.push((ScreenPart::Paused, " DRILL ".to_owned()));
+    }
+    if let Some(moment) = scene.app.recorded_moment() {
+        banners.push((ScreenPart::Paused, format!(" PAST {moment} ")));
+    } else if scene.app.session.is_read_only() {
+        banners.push((ScreenPart::Banner, " READ-ONLY ".to_owned()));
     }
     if scene.app.session.is_simulated() {
         banners.push((ScreenPart::Banner, " DEMO ".to_owned()));
@@ -97,15 +105,24 @@ pub(super) fn name<'a>(scene: &Scene<'a>) -> &'a str {
     }
 }
 
+/// The sign and the word of the verdict, in a width that is the same for all verdicts.
+fn badge(sign: &str, word: &str, columns: u16) -> Line {
+    let room = if columns >= WIDE_BADGE { LONG_WORD } else { SHORT_WORD };
+    let word = match word {
+        _ if width(word) <= room => word,
+        "MAINTENANCE" => "MAINT.",
+        _ => "PARTIAL",
+    };
+    Line::plain(format!(" {sign} {word:room$} "))
+}
+
 fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let short = area.width < 100;
-    // On a narrow screen, the time of the pause replaces the clock.
-    let mut clock = match scene.app.paused_since() {
-        _ if scene.cluster.is_recorded() => String::new(),
-        Some(_) if short => String::new(),
-        _ => format!(" {} ", clock::time(scene.app.session.now(), scene.utc_offset_s)),
-    };
     let banners = banners(scene, short);
+    // On a narrow screen the clock gives way to a problem, which would move the labels. So they replace it.
+    let has_clock = !scene.cluster.is_recorded() && (!short || banners.is_empty());
+    let time = clock::time(scene.app.session.now(), scene.utc_offset_s);
+    let mut clock = if has_clock { format!(" {time} ") } else { String::new() };
     let mut is_calm = false;
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
         (Tone::Warn, symbols::WARN, "PLANNED", text)
@@ -122,9 +139,9 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     };
     let banners_width: usize = banners.iter().map(|(_, text)| width(text) + 1).sum();
     let room = usize::from(area.width).saturating_sub(banners_width);
-    let name = cut(name(scene), room.saturating_sub(width(&clock)) / 3);
+    let name = cut(name(scene), usize::from(area.width) / 4);
     let name = Line::of(Tone::Title, format!(" {name} "));
-    let badge = Line::plain(format!(" {sign} {word} "));
+    let badge = badge(sign, word, area.width);
     let badge_area = Rect { width: columns(&badge), ..after(area, columns(&name)) };
     let start = name.joined(badge).then(" ");
     let room = room.saturating_sub(start.columns() + 1);

@@ -1,19 +1,24 @@
 //! The places of all parts of the screen, for drawing and for the mouse.
 
+use core::ops::Range;
+
 use ratatui::layout::{Margin, Rect};
 
 use super::outlook::OutlookHeights;
+use super::pane_height::{PaneDemand, PaneDemands, fence_device_rows};
 use super::panes;
 use super::widgets::time_chart::MIN_CHART_HEIGHT;
 use crate::app::screen::MIN_SIZE;
-use crate::app::{App, Pane, Row};
-use crate::model::claim::Verdict;
+use crate::app::{App, Pane, Row, TroubleRoom};
 
 /// From this width on, the panes are in two columns, with the findings below both.
 const SIDE_BY_SIDE: u16 = 100;
 
 /// From this many unused rows on, they show details of the selection.
 const MIN_SPARE_ROWS: u16 = 8;
+
+/// From this height on, a pane scrolls before it shortens a row to one line.
+const MIN_TALL_PANE: u16 = 8;
 
 /// The rows of the box around a pane.
 const BOX_FRAME: u16 = 2;
@@ -24,9 +29,8 @@ const MAX_CHART_ROWS: u16 = 14;
 /// The columns of the quorum and its links, beside the replication.
 const MIN_QUORUM_WIDTH: u16 = 38;
 
-/// Up to this many findings ask for all their lines, each for at most [`MAX_ROW_HEIGHT`].
-const FEW_FINDINGS: usize = 8;
-const MAX_ROW_HEIGHT: u16 = 4;
+/// At these widths, the left column gets a few more columns, so that a service's row has room for its spare node.
+const UNEVEN_COLUMNS: Range<u16> = 120..126;
 
 /// The panes in the order of priority.
 const RANKS: [Pane; 6] = [Pane::Nodes, Pane::Findings, Pane::Resources, Pane::Replication, Pane::Quorum, Pane::Events];
@@ -69,6 +73,8 @@ pub struct PaneArea {
     pub rows: Vec<Row>,
     /// The visible rows: the first, and the one after the last.
     pub shown: (usize, usize),
+    /// The rows of the fence devices, if they share one line.
+    pub folded: Range<usize>,
 }
 
 /// The place of the details of the selection.
@@ -86,17 +92,29 @@ impl PaneArea {
         self.inner.y > self.area.y + 1
     }
 
+    /// The lines of a row. Of the folded rows, the first has their line.
+    fn row_height(&self, app: &App, at: usize) -> u16 {
+        match self.rows.get(at) {
+            _ if self.folded.contains(&at) => u16::from(at == self.folded.start),
+            Some(row) if self.inner.height >= MIN_TALL_PANE && self.pane != Pane::Events => {
+                panes::whole_height(app, self.pane, row, self.inner.width).min(2)
+            }
+            Some(row) => panes::height(app, self.pane, row, self.inner.width),
+            None => 1,
+        }
+    }
+
     /// The visible rows, each with its place.
     pub fn visible_rows<'a>(&'a self, app: &'a App) -> impl Iterator<Item = (usize, &'a Row, Rect)> {
         let mut y = self.inner.y;
         let bottom = self.inner.y + self.inner.height;
         let (from, to) = self.shown;
-        let least: u16 =
-            self.rows.iter().take(to).skip(from).map(|row| panes::height(app, self.pane, row, self.inner.width)).sum();
+        let least: u16 = (from..to).map(|at| self.row_height(app, at)).sum();
         // Spare lines go to the rows that would be cut, from the top on.
         let mut spare = self.inner.height.saturating_sub(least);
-        self.rows.iter().enumerate().take(to).skip(from).map(move |(at, row)| {
-            let mut wanted = panes::height(app, self.pane, row, self.inner.width);
+        let rows = self.rows.iter().enumerate().take(to).skip(from);
+        rows.filter(move |(at, _)| !self.folded.contains(at) || *at == self.folded.start).map(move |(at, row)| {
+            let mut wanted = self.row_height(app, at);
             if spare > 0 {
                 let more = (panes::whole_height(app, self.pane, row, self.inner.width) - wanted).min(spare);
                 (wanted, spare) = (wanted + more, spare - more);
@@ -109,25 +127,25 @@ impl PaneArea {
     }
 }
 
-/// The height that a pane needs, in rows inside its frame.
+/// A pane while the rows of its column are given out.
 struct PaneHeight {
     pane: Pane,
-    rows: Vec<Row>,
-    min: u16,
-    /// A height that is useful, though not all rows are visible.
-    useful: u16,
-    wanted: u16,
+    demand: PaneDemand,
     /// The assigned height, with the frame; `None`: hidden.
     height: Option<u16>,
     has_head_row: bool,
-    /// The pane at its right, which shares its rows.
-    beside: Option<SidePane>,
+    /// The width of the quorum, if that stands at its right and shares its rows.
+    quorum_width: Option<u16>,
 }
 
-struct SidePane {
-    pane: Pane,
-    rows: Vec<Row>,
-    width: u16,
+impl PaneHeight {
+    fn of(demands: &PaneDemands<'_>, pane: Pane, width: u16) -> Self {
+        Self { pane, demand: demands.of_pane(pane, width), height: None, has_head_row: false, quorum_width: None }
+    }
+
+    fn has(&self, pane: Pane) -> bool {
+        self.pane == pane || (pane == Pane::Quorum && self.quorum_width.is_some())
+    }
 }
 
 /// The layout for a terminal of `size` columns and rows.
@@ -150,176 +168,152 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
         return regions;
     }
     let mut room = regions.body;
-    if app.paused_since().is_some() || !app.screen().filter.is_empty() || app.action_status().is_some() {
+    if app.paused_since().is_some() || !app.screen().filter.is_empty() {
         room.height -= 1;
         regions.status = Some(line(room.bottom()));
     }
-    let focus = app.screen().focus;
+    let demands = PaneDemands::of(app, size);
     if app.screen().zoomed {
-        place_column(app, &mut regions, room, vec![need(app, focus, columns - 2)], true);
-        return regions;
-    }
-    if columns >= SIDE_BY_SIDE {
-        let outlook = OutlookHeights::of(app);
-        room.height = room.height.saturating_sub(outlook.timeline);
-        let findings = need(app, Pane::Findings, columns - 2);
-        let most = if focus == Pane::Findings { room.height / 2 } else { room.height / 4 };
-        let height = (findings.wanted + BOX_FRAME).min(most.max(findings.min + BOX_FRAME));
-        let above = Rect { height: room.height - height, ..room };
-        let left = Rect { width: columns / 2, height: above.height.saturating_sub(outlook.failovers), ..above };
-        let right = Rect { x: left.width, width: columns - left.width, ..above };
-        let needs =
-            |panes: &[Pane], column: Rect| panes.iter().map(|pane| need(app, *pane, column.width - 2)).collect();
-        place_column(app, &mut regions, left, needs(&[Pane::Nodes, Pane::Resources], left), true);
-        place_column(app, &mut regions, right, needs(&[Pane::Replication, Pane::Quorum, Pane::Events], right), true);
-        place_column(app, &mut regions, Rect { y: above.bottom(), height, ..room }, vec![findings], true);
+        let need = PaneHeight::of(&demands, app.screen().focus, columns - 2);
+        place_column(&demands, &mut regions, room, vec![need], true);
+    } else if columns >= SIDE_BY_SIDE {
+        place_side_by_side(&demands, &mut regions, room);
     } else {
-        let mut needs: Vec<PaneHeight> = Pane::ALL.map(|pane| need(app, pane, columns)).into();
-        let whole = |needs: &[PaneHeight]| -> u16 {
-            needs.iter().filter(|need| need.pane != Pane::Events).map(|need| need.wanted + 1).sum()
-        };
-        if whole(&needs) >= room.height {
-            put_quorum_beside_replication(app, &mut needs, columns);
-        }
-        // The last line is reserved for the strip, unless it would only name the events, and cost a finding its line.
-        let lacks_one_line = whole(&needs) == room.height && !app.cluster().findings().is_empty();
-        if !lacks_one_line || focus == Pane::Events {
-            room.height -= 1;
-            regions.strip = Some(line(room.bottom()));
-        }
-        place_column(app, &mut regions, room, needs, false);
+        place_below_each_other(&demands, &mut regions, room);
+    }
+    // An action moves no border: its line takes the place of the strip, or lies on the lowest border.
+    if regions.status.is_none() && app.action_status().is_some() {
+        let on_border = line(room.bottom() - 1).inner(Margin::new(1, 0));
+        regions.status = regions.strip.take().or(Some(on_border));
     }
     regions
 }
 
+/// Two columns of boxes, and the findings below both.
+fn place_side_by_side(demands: &PaneDemands<'_>, regions: &mut Regions, mut room: Rect) {
+    let outlook = OutlookHeights::of(demands.app);
+    room.height = room.height.saturating_sub(outlook.timeline);
+    let mut findings = PaneHeight::of(demands, Pane::Findings, room.width - 2);
+    let has_focus = demands.app.screen().focus == Pane::Findings;
+    let most = (room.height / if has_focus { 2 } else { 4 }).max(findings.demand.min + BOX_FRAME);
+    let height = match (demands.is_still, has_focus) {
+        (true, true) => room.height / 3,
+        (true, false) => (room.height + 4) / 8 + BOX_FRAME,
+        (false, _) => (findings.demand.roomy + BOX_FRAME).min(most),
+    };
+    findings.demand.roomy = height;
+
+    let above = Rect { height: room.height - height, ..room };
+    let width = if UNEVEN_COLUMNS.contains(&room.width) { UNEVEN_COLUMNS.end / 2 } else { room.width / 2 };
+    let left = Rect { width, height: above.height.saturating_sub(outlook.failovers), ..above };
+    let right = Rect { x: left.width, width: room.width - left.width, ..above };
+    let needs = |panes: &[Pane], column: Rect| {
+        panes.iter().map(|pane| PaneHeight::of(demands, *pane, column.width - 2)).collect()
+    };
+    place_column(demands, regions, left, needs(&[Pane::Nodes, Pane::Resources], left), true);
+    place_column(demands, regions, right, needs(&[Pane::Replication, Pane::Quorum, Pane::Events], right), true);
+    place_column(demands, regions, Rect { y: above.bottom(), height, ..room }, vec![findings], true);
+}
+
+/// One column of panes with a line above each, and the strip below them.
+fn place_below_each_other(demands: &PaneDemands<'_>, regions: &mut Regions, mut room: Rect) {
+    room.height -= 1;
+    regions.strip = Some(Rect { y: room.bottom(), height: 1, ..room });
+    let mut needs: Vec<PaneHeight> = Pane::ALL.map(|pane| PaneHeight::of(demands, pane, room.width)).into();
+    let fixed = needs.iter().filter(|need| !matches!(need.pane, Pane::Events | Pane::Findings));
+    let findings = demands.of_pane(Pane::Findings, room.width).wanted + 1;
+    if fixed.map(|need| need.demand.roomy + 1).sum::<u16>() + findings > room.height {
+        put_quorum_beside_replication(demands, &mut needs, room.width);
+    }
+    place_column(demands, regions, room, needs, false);
+}
+
 /// Lets the two panes share their rows, if both are whole then.
-fn put_quorum_beside_replication(app: &App, needs: &mut Vec<PaneHeight>, columns: u16) {
-    let width = panes::calm_replication_width(app).map(|left| columns.saturating_sub(left.max(columns / 2)));
+fn put_quorum_beside_replication(demands: &PaneDemands<'_>, needs: &mut Vec<PaneHeight>, columns: u16) {
+    let shape = demands.shape;
+    if shape.trouble == TroubleRoom::WideRows || !shape.has_volumes || shape.quorum < 2 {
+        return;
+    }
+    let width = panes::calm_replication_width(demands.app).map(|left| columns.saturating_sub(left.max(columns / 2)));
     let Some(width) = width.filter(|width| *width >= MIN_QUORUM_WIDTH) else { return };
-    let quorum = need(app, Pane::Quorum, width - 1);
+    let quorum = demands.of_pane(Pane::Quorum, width - 1).wanted;
     needs.retain(|need| need.pane != Pane::Quorum);
     if let Some(replication) = needs.iter_mut().find(|need| need.pane == Pane::Replication) {
-        replication.wanted = replication.wanted.max(quorum.wanted);
-        replication.beside = Some(SidePane { pane: Pane::Quorum, rows: quorum.rows, width: width - 1 });
+        let demand = &mut replication.demand;
+        (demand.wanted, demand.roomy) = (demand.wanted.max(quorum), demand.roomy.max(quorum));
+        replication.quorum_width = Some(width - 1);
     }
 }
 
-fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
-    let rows = app.rows(pane);
-    // No screen shows more than 300 rows.
-    let height = if pane == Pane::Findings && rows.len() <= FEW_FINDINGS { panes::whole_height } else { panes::height };
-    let wanted: u16 = rows.iter().take(300).map(|row| height(app, pane, row, width).min(MAX_ROW_HEIGHT)).sum();
-    let screen = app.screen();
-    let is_at_top = matches!(screen.focus, Pane::Nodes | Pane::Resources);
-    let (min, useful) = match pane {
-        // Trouble adds rows to the other panes. The few resources of a pair must not make room for them.
-        Pane::Resources if is_at_top && wanted <= screen.size.1 / 8 * 3 => (wanted.max(3), wanted.max(3)),
-        Pane::Resources => (3, 7),
-        Pane::Nodes => (3, 5),
-        Pane::Replication => (3, 7),
-        Pane::Findings => (2, 4),
-        Pane::Quorum => (rows.first().map_or(1, |row| panes::height(app, pane, row, width)), 2),
-        Pane::Events => (2, 3),
-    };
-    let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
-    // Many nodes must leave room for the resources. Those that are not online come first.
-    let is_folded = pane == Pane::Nodes && app.cluster().has_many_nodes() && !app.screen().zoomed;
-    let wanted = if is_folded { wanted.min(useful.max(app.screen().size.1 / 5)) } else { wanted };
-    PaneHeight {
-        pane,
-        rows,
-        min: wanted.min(min),
-        useful: wanted.min(useful),
-        wanted,
-        height: None,
-        has_head_row: false,
-        beside: None,
-    }
-}
-
-impl PaneHeight {
-    fn has(&self, pane: Pane) -> bool {
-        self.pane == pane || self.beside.as_ref().is_some_and(|beside| beside.pane == pane)
-    }
-
-    /// Whether it is shown only in rows that the other panes do not need.
-    fn is_optional(&self, app: &App) -> bool {
-        match self.pane {
-            pane if pane == app.screen().focus => false,
-            Pane::Nodes | Pane::Resources => false,
-            Pane::Replication => self.rows.is_empty(),
-            Pane::Findings => self.rows.is_empty() && app.cluster().verdict() == Verdict::Healthy,
-            // The panes that show the trouble need the rows, and the strip tells of a lost quorum.
-            Pane::Quorum => match app.cluster().verdict() {
-                Verdict::Healthy => self.rows.is_empty(),
-                Verdict::Critical => true,
-                _ => self.rows.is_empty() || panes::is_sound(app, Pane::Quorum),
-            },
-            Pane::Events => true,
-        }
-    }
-}
-
-/// Places panes below each other: the focused one first, the others by rank, as many as fit.
-fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
+/// Gives rows to the focused pane first and to the others by rank, as many as fit. Returns the rest.
+fn give_out_rows(needs: &mut [PaneHeight], focus: Pane, room: u16, boxed: bool) -> u16 {
     let frame: u16 = if boxed { BOX_FRAME } else { 1 };
-    let focus = app.screen().focus;
-    let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
-    let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();
-    needs.sort_by_key(|need| (!need.has(focus), need.is_optional(app), place(&RANKS, need)));
-    let mut free = room.height;
+    let rank = |need: &PaneHeight| RANKS.iter().position(|pane| *pane == need.pane);
+    needs.sort_by_key(|need| (!need.has(focus), need.demand.is_optional, rank(need)));
+    let mut free = room;
     let mut kept = 0;
-    for need in &mut needs {
-        let min = (need.min + frame).min(room.height);
-        let displaces = !boxed && need.is_optional(app) && kept + min > room.height;
+    for need in needs.iter_mut() {
+        let min = (need.demand.min + frame).min(room);
+        let displaces = !boxed && need.demand.is_optional && kept + min > room;
         if free >= min && !displaces {
             need.height = Some(min);
             free -= min;
-            kept += need.wanted.min(2 * need.useful) + frame;
+            kept += need.demand.wanted.min(2 * need.demand.useful) + frame;
+            // The newest event has a place in the strip, so the fence devices do not fold for it.
+            if need.pane == Pane::Resources {
+                kept += need.demand.roomy - need.demand.wanted;
+            }
         }
     }
-    // First up to the useful height, then up to the wanted height.
-    for useful_only in [true, false] {
-        for need in &mut needs {
+    for step in 0..3 {
+        for need in needs.iter_mut() {
             let Some(height) = &mut need.height else { continue };
-            // The events would take all rows, so they get theirs last.
-            let is_last = boxed && need.pane == Pane::Events;
-            let most = if useful_only || is_last { need.useful } else { need.wanted };
+            let most = [need.demand.useful, need.demand.wanted, need.demand.roomy][step];
             let more = (most + frame).saturating_sub(*height).min(free);
             *height += more;
             free -= more;
         }
     }
-    needs.sort_by_key(|need| place(&order, need));
+    needs.sort_by_key(|need| need.pane);
+    free
+}
+
+/// Places panes below each other.
+fn place_column(demands: &PaneDemands<'_>, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
+    let app = demands.app;
+    let mut free = give_out_rows(&mut needs, app.screen().focus, room.height, boxed);
     if boxed {
-        free = add_heads_and_charts(app, &mut needs, free);
+        free = add_heads_and_charts(demands, &mut needs, free);
     }
     // Unused rows show details of the selection.
     let right = needs.iter().any(|need| need.pane == Pane::Events) && boxed && needs.len() > 1;
-    let details_height =
-        if free >= MIN_SPARE_ROWS && !right && app.selected().is_some() { core::mem::take(&mut free) } else { 0 };
-    let fills = |need: &PaneHeight| (need.height.is_some(), need.pane == Pane::Events, need.pane == Pane::Resources);
+    let has_details = free >= MIN_SPARE_ROWS && !right && demands.row_count(Pane::Nodes) > 0;
+    let details_height = if has_details { core::mem::take(&mut free) } else { 0 };
+    let fills = |need: &PaneHeight| {
+        let grows = if demands.has_room_for_trouble() { Pane::Findings } else { Pane::Resources };
+        (need.height.is_some(), need.pane == Pane::Events, need.pane == grows)
+    };
     if let Some(height) = needs.iter_mut().max_by_key(|need| fills(need)).and_then(|need| need.height.as_mut()) {
         *height += free;
     }
     let mut y = room.y;
     for need in needs {
         let Some(height) = need.height else {
-            regions.hidden.extend([need.pane].into_iter().chain(need.beside.map(|beside| beside.pane)));
+            regions.hidden.extend(Pane::ALL.into_iter().filter(|pane| need.has(*pane)));
             continue;
         };
         let mut area = Rect { y, height, ..room };
         y += height;
-        let beside = need.beside.map(|SidePane { pane, rows, width }| {
+        let beside = need.quorum_width.map(|width| {
             area.width -= width + 1;
-            pane_area(app, pane, rows, Rect { x: area.right() + 1, width, ..area }, PaneFrame::Rule)
+            pane_area(app, Pane::Quorum, Rect { x: area.right() + 1, width, ..area }, PaneFrame::Rule)
         });
         let frame = match (boxed, need.has_head_row) {
             (false, _) => PaneFrame::Rule,
             (true, false) => PaneFrame::Box,
             (true, true) => PaneFrame::BoxWithHeads,
         };
-        regions.panes.push(pane_area(app, need.pane, need.rows, area, frame));
+        regions.panes.push(pane_area(app, need.pane, area, frame));
         regions.panes.extend(beside);
     }
     if details_height > 0 {
@@ -335,27 +329,38 @@ enum PaneFrame {
     BoxWithHeads,
 }
 
-fn pane_area(app: &App, pane: Pane, rows: Vec<Row>, area: Rect, frame: PaneFrame) -> PaneArea {
+fn pane_area(app: &App, pane: Pane, area: Rect, frame: PaneFrame) -> PaneArea {
     let below_first_row = |area: Rect| Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };
     let inner = match frame {
         PaneFrame::Rule => below_first_row(area),
         PaneFrame::Box => area.inner(Margin::new(1, 1)),
         PaneFrame::BoxWithHeads => below_first_row(area.inner(Margin::new(1, 1))),
     };
+    let rows = app.rows(pane);
     let selected = app.selected_row(pane, &rows).unwrap_or(0);
-    let row_height = |at: usize| rows.get(at).map_or(1, |row| panes::height(app, pane, row, inner.width));
-    let shown = window(rows.len(), selected, inner.height, row_height);
-    PaneArea { pane, area, inner, boxed: frame != PaneFrame::Rule, rows, shown }
+    let is_cut = pane == Pane::Resources && rows.len() > inner.height.into();
+    let folded = if is_cut { foldable_rows(app, &rows, selected) } else { 0..0 };
+    let mut placed = PaneArea { pane, area, inner, boxed: frame != PaneFrame::Rule, rows, shown: (0, 0), folded };
+    placed.shown = window(placed.rows.len(), selected, inner.height, |at| placed.row_height(app, at));
+    placed
+}
+
+/// The fence devices, unless the user has selected, marked or searched for one: a key acts only on what is in view.
+fn foldable_rows(app: &App, rows: &[Row], selected: usize) -> Range<usize> {
+    let devices = fence_device_rows(app, rows);
+    let screen = app.screen();
+    let is_marked = rows[devices.clone()].iter().any(|row| screen.marked.contains(&row.subject));
+    if devices.contains(&selected) || is_marked || !screen.filter.is_empty() { 0..0 } else { devices }
 }
 
 /// Gives free rows to the heads of the tables and to the charts, and returns the rest.
-fn add_heads_and_charts(app: &App, needs: &mut [PaneHeight], mut free: u16) -> u16 {
-    let charts = needs.iter().filter(|need| need.height.is_some() && panes::has_chart(app, need.pane)).count();
+fn add_heads_and_charts(demands: &PaneDemands<'_>, needs: &mut [PaneHeight], mut free: u16) -> u16 {
+    let charts = needs.iter().filter(|need| need.height.is_some() && demands.has_chart(need.pane)).count();
     let mut later_charts = u16::try_from(charts).unwrap_or(0);
     let has_events = needs.iter().any(|need| need.pane == Pane::Events);
-    for need in needs.iter_mut().filter(|need| !need.rows.is_empty()) {
+    for need in needs.iter_mut().filter(|need| demands.row_count(need.pane) > 0) {
         let Some(height) = &mut need.height else { continue };
-        let has_chart = panes::has_chart(app, need.pane);
+        let has_chart = demands.has_chart(need.pane);
         let is_table = matches!(need.pane, Pane::Nodes | Pane::Resources | Pane::Replication);
         need.has_head_row = is_table && free > if has_chart { MIN_CHART_HEIGHT } else { 0 };
         let mut more = u16::from(need.has_head_row);

@@ -12,6 +12,7 @@ pub mod hits;
 mod layout;
 mod outlook;
 mod overlays;
+mod pane_height;
 mod panes;
 mod scene;
 mod stage;

@@ -25,10 +25,10 @@ pub(super) struct OutlookHeights {
 impl OutlookHeights {
     pub(super) fn of(app: &App) -> Self {
         let state = app.cluster().state();
-        let Some(status) = state.status.as_ref().filter(|_| app.shows_outlook()) else { return Self::default() };
-        let with_lane = status.resources.iter().filter(|item| item.primitives().any(|part| !part.is_fence_device()));
+        let Some(resources) = app.known_resources().filter(|_| app.shows_outlook()) else { return Self::default() };
+        let with_lane = resources.iter().filter(|item| item.primitives().any(|part| !part.is_fence_device()));
         let rows = |count: usize| u16::try_from((count + state.nodes.len()).min(MAX_ROWS)).unwrap_or_default();
-        Self { failovers: rows(app.services().count()) + 3, timeline: rows(with_lane.count()) + 4 }
+        Self { failovers: rows(app.known_service_count()) + 3, timeline: rows(with_lane.count()) + 4 }
     }
 }
 

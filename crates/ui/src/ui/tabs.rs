@@ -26,15 +26,17 @@ pub(super) fn draw(buffer: &mut Buffer, header: Rect, scene: &Scene<'_>) {
     let tabs = placed(header, scene);
     let first_row = row(header, 1);
     let end = tabs.iter().filter(|tab| tab.area.y == first_row.y).map(|tab| tab.area.right()).max().unwrap_or(0);
-    let room = usize::from(first_row.right().saturating_sub(end + 2));
     let keys = KeyPage::Any.label(&[Command::PreviousTab, Command::NextTab], "tabs");
     let hint = Line::of(Tone::Key, keys.keys).and(Tone::Dim, format!(" {}", keys.label));
-    let right = facts::line(scene, if scene.app.can_navigate() { hint } else { Line::default() }, room);
-    let margin = u16::from(!right.0.is_empty());
-    let place = after(first_row, first_row.width.saturating_sub(columns(&right) + margin));
-    put_line(buffer, place, &right, scene);
-    scene.hits().add_keys(place, [&right]);
+    let hint = if scene.app.can_navigate() { hint } else { Line::default() };
+    let facts = facts::placed(scene, hint, first_row, first_row.right().saturating_sub(end + 2));
+    for fact in &facts {
+        put_line(buffer, fact.area, &fact.line, scene);
+        scene.hits().add_keys(fact.area, [&fact.line]);
+    }
 
+    let left = facts.iter().map(|fact| fact.area.x).min().unwrap_or(first_row.right());
+    let place = after(first_row, left.saturating_sub(first_row.x));
     for tab in tabs.into_iter().filter(|tab| !tab.area.intersects(place)) {
         put_line(buffer, tab.area, &tab.line, scene);
         if scene.app.can_navigate() {

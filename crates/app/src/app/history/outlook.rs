@@ -4,6 +4,7 @@ use super::HistoryState;
 use super::layout::{HistoryPanel, PanelPlace};
 use super::view::{HistoryView, PanelView, listed};
 use crate::app::App;
+use crate::model::Item;
 use crate::text::{Line, Tone};
 
 /// The columns and rows from which the overview has room for it.
@@ -16,13 +17,13 @@ impl App {
     /// Whether the overview has the timeline and the next failovers below its panes.
     pub fn shows_outlook(&self) -> bool {
         let screen = self.screen();
-        let status = self.cluster().state().status.as_deref();
+        let is_small = |items: &[Item]| items.iter().flat_map(Item::primitives).nth(MAX_RESOURCES).is_none();
         screen.size.0 >= MIN_SIZE.0
             && screen.size.1 >= MIN_SIZE.1
             && !screen.zoomed
             && !self.session.live().is_recorded()
             && !self.cluster().has_many_nodes()
-            && status.is_some_and(|status| status.primitives().nth(MAX_RESOURCES).is_none())
+            && self.known_resources().is_some_and(is_small)
     }
 
     pub fn outlook_timeline(&self, place: PanelPlace) -> PanelView {

@@ -1,43 +1,25 @@
 //! The events, newest first.
 
 use super::widest;
-use crate::app::Subject;
-use crate::model::LogEvent;
 use crate::text::{Line, Tone, first_fitting};
-use crate::ui::layout::PaneArea;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::{width, wrap};
 
-/// The widths of the columns.
+/// The width of the subjects: that of the names of the nodes. A longer subject shifts only its own text.
 pub(super) struct EventColumns {
-    when: usize,
     subject: usize,
 }
 
 impl EventColumns {
-    pub(super) fn of(pane: &PaneArea, scene: &Scene<'_>, room: usize) -> Self {
-        let log = scene.cluster.log();
-        // From the visible rows only: an old long name must not narrow the other column.
-        let (from, to) = pane.shown;
-        let rows = pane.rows.iter().take(to).skip(from);
-        let events = rows.filter_map(|row| match row.subject {
-            Subject::Happening(at) => log.get(at),
-            _ => None,
-        });
-        let visible: Vec<&LogEvent> = events.collect();
-        Self {
-            when: visible.iter().map(|event| scene.event_time(event.at).len()).max().unwrap_or(0),
-            subject: widest(visible.iter().map(|event| event.subject.as_str()), room / 3),
-        }
+    pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
+        Self { subject: widest(scene.state.nodes.iter().map(|row| row.name.as_str()), room / 3) }
     }
 }
 
 /// The number of lines in which an event is whole, in `room` columns.
 pub(super) fn whole_height(at: usize, room: usize, scene: &Scene<'_>) -> usize {
-    let Some(event) = scene.cluster.log().get(at) else { return 1 };
-    let start = scene.event_time(event.at).len() + 4 + width(&event.subject).min(room / 3);
-    wrap(&event.description, room.saturating_sub(start), usize::MAX).len()
+    lines(at, &EventColumns::of(scene, room), room, usize::MAX, scene).len()
 }
 
 /// The lines of an event, at most `max_lines` of them.
@@ -45,12 +27,12 @@ pub(super) fn lines(at: usize, columns: &EventColumns, room: usize, max_lines: u
     let Some(event) = scene.cluster.log().get(at) else { return Vec::new() };
     let (tone, sign) = symbols::severity(event.severity);
     let text_tone = if tone == Tone::Dim { Tone::Plain } else { tone };
-    let start =
-        Line::of(Tone::Dim, format!("{:>1$} ", scene.event_time(event.at), columns.when)).and(tone, sign).space(1);
+    let start = Line::of(Tone::Dim, format!("{} ", scene.event_time(event.at))).and(tone, sign).space(1);
+    let own = width(&event.subject).min(room / 3);
     let room = room.saturating_sub(start.columns() + 1);
     // The alignment is given up before the text is shortened.
     let is_aligned = columns.subject + width(&event.description) <= room;
-    let subject = if is_aligned { columns.subject } else { width(&event.subject).min(columns.subject) };
+    let subject = if is_aligned { columns.subject.max(own) } else { own };
     let room = room.saturating_sub(subject);
     let start = start.cell(subject, Tone::Plain, &event.subject).space(1);
     let mut texts = if max_lines > 1 {

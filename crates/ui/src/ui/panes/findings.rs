@@ -46,18 +46,10 @@ impl<'a> FindingRow<'a> {
     }
 }
 
-/// The number of lines of a finding in a pane of `columns` columns.
-pub(super) fn height(cluster: &Cluster, key: &FindingKey, row: &Row, columns: usize) -> u16 {
-    match FindingRow::of(cluster, key, row) {
-        Some(shown) if width(&shown.title) > shown.text_width(columns.saturating_sub(1)) => 2,
-        _ => 1,
-    }
-}
-
-/// The number of lines in which a finding is whole.
-pub(super) fn whole_height(cluster: &Cluster, key: &FindingKey, row: &Row, columns: usize) -> usize {
+/// The number of lines in which a finding is whole, in `room` columns.
+pub(super) fn whole_height(cluster: &Cluster, key: &FindingKey, row: &Row, room: usize) -> usize {
     let shown = FindingRow::of(cluster, key, row);
-    shown.map_or(1, |shown| wrap(&shown.title, shown.text_width(columns.saturating_sub(1)), usize::MAX).len())
+    shown.map_or(1, |shown| wrap(&shown.title, shown.text_width(room), usize::MAX).len())
 }
 
 /// The lines of a finding, at most `max_lines` of them.

@@ -37,14 +37,10 @@ use crate::ui::symbols;
 /// The number of lines of a row in `width` columns.
 pub(super) fn height(app: &App, pane: Pane, row: &Row, width: u16) -> u16 {
     match (pane, &row.subject) {
-        (Pane::Findings, Subject::Finding(key)) => findings::height(app.cluster(), key, row, usize::from(width)),
-        (Pane::Replication, Subject::Sync(..)) if usize::from(width) < replication::ONE_LINE => 2,
         (Pane::Quorum, Subject::Quorum) => {
-            let lines =
-                quorum::lines(&row.subject, width.saturating_sub(1).into(), &Scene::new(app, Appearance::default()));
+            let lines = quorum::lines(&row.subject, text_room(width), &Scene::new(app, Appearance::default()));
             1 + u16::from(lines.len() > 1)
         }
-        (Pane::Quorum, Subject::Partition(_)) => 2,
         _ => 1,
     }
 }
@@ -52,49 +48,36 @@ pub(super) fn height(app: &App, pane: Pane, row: &Row, width: u16) -> u16 {
 /// The number of lines that a row takes if its pane has them to spare.
 pub(super) fn whole_height(app: &App, pane: Pane, row: &Row, width: u16) -> u16 {
     let lines = match &row.subject {
-        Subject::Finding(key) => findings::whole_height(app.cluster(), key, row, width.into()),
-        Subject::Happening(at) => {
-            events::whole_height(*at, width.saturating_sub(1).into(), &Scene::new(app, Appearance::default()))
+        Subject::Finding(key) if pane == Pane::Findings => {
+            findings::whole_height(app.cluster(), key, row, text_room(width))
         }
+        Subject::Happening(at) => events::whole_height(*at, text_room(width), &Scene::new(app, Appearance::default())),
+        Subject::Sync(..) if text_room(width) < replication::ONE_LINE => 2,
+        Subject::Partition(_) => 2,
         _ => 0,
     };
     u16::try_from(lines).unwrap_or(u16::MAX).max(height(app, pane, row, width))
 }
 
-/// Whether a pane has a chart for its spare rows.
-pub(super) fn has_chart(app: &App, pane: Pane) -> bool {
-    let state = app.cluster().state();
-    match pane {
-        Pane::Replication => !state.replicas.is_empty(),
-        Pane::Quorum => state.links.iter().any(traffic::is_measured),
-        _ => false,
-    }
-}
-
-/// Whether all that a pane shows is known to be in order.
-pub(super) fn is_sound(app: &App, pane: Pane) -> bool {
-    summary::is_sound(pane, &Scene::new(app, Appearance::default()))
-}
-
-/// The columns in which the rows of the replication are whole; `None`: it has a database, or it or the links show a problem, and need the whole width.
+/// The columns in which the rows of a sound replication are whole; `None`: it has a database, which needs the whole width.
 pub(super) fn calm_replication_width(app: &App) -> Option<u16> {
-    let scene = Scene::new(app, Appearance::default());
-    if !scene.cluster.databases().sets.is_empty() || !is_sound(app, Pane::Replication) || !is_sound(app, Pane::Quorum) {
+    let cluster = app.cluster();
+    if !cluster.databases().sets.is_empty() {
         return None;
     }
-    let heads = scene.state.replicas.iter().map(|replica| replication::head(replica).columns());
-    let longest_name = widest(scene.state.nodes.iter().map(|row| row.name.as_str()), usize::MAX);
-    u16::try_from(heads.fold(2 * longest_name + 17, usize::max) + 1).ok()
+    let heads = cluster.state().replicas.iter().map(replication::sound_head_width);
+    let longest_name = widest(cluster.state().nodes.iter().map(|row| row.name.as_str()), usize::MAX);
+    u16::try_from(heads.fold(2 * longest_name + 17, usize::max) + 2).ok()
 }
 
 /// The number of lines of the text in an empty pane of `width` columns.
 pub(super) fn empty_height(app: &App, pane: Pane, width: u16) -> u16 {
-    let lines = empty::lines(pane, empty_room(width), &Scene::new(app, Appearance::default()));
+    let lines = empty::lines(pane, text_room(width), &Scene::new(app, Appearance::default()));
     u16::try_from(lines.len()).unwrap_or(u16::MAX)
 }
 
-/// The columns for the text in an empty pane of `width` columns.
-fn empty_room(width: u16) -> usize {
+/// The columns for text in a pane of `width` columns: the cursor has one at the left, and one stays free at the right.
+fn text_room(width: u16) -> usize {
     usize::from(width.saturating_sub(2))
 }
 
@@ -110,7 +93,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
     frame(buffer, (pane.area, pane.boxed), (set, style), (&title, &right), scene);
     scene.hits().add(pane.area, Hit::Pane(pane.pane, None));
     if pane.rows.is_empty() {
-        let lines = empty::lines(pane.pane, empty_room(pane.inner.width), scene);
+        let lines = empty::lines(pane.pane, text_room(pane.inner.width), scene);
         put_quiet_lines(buffer, after(pane.inner, 1), lines, scene);
         return;
     }
@@ -128,8 +111,13 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
             (false, true) => symbols::MARK,
             (false, false) => " ",
         };
-        let room = after(place, 1);
-        let lines = columns.lines(row, (usize::from(room.width), usize::from(room.height)), scene);
+        let room = Rect { width: place.width.saturating_sub(2), ..after(place, 1) };
+        let lines = match &columns {
+            Columns::Resources(columns) if pane.folded.contains(&at) => {
+                vec![resources::fence_devices_line(&pane.rows[pane.folded.clone()], columns, room.width.into(), scene)]
+            }
+            _ => columns.lines(row, (usize::from(room.width), usize::from(room.height)), scene),
+        };
         put_quiet_lines(buffer, room, lines, scene);
         scene.hits().add(place.intersection(pane.inner), Hit::Pane(pane.pane, Some(at)));
         put(buffer, Rect { width: 1, ..place }, sign, scene.tone(Tone::Key));
@@ -230,13 +218,13 @@ enum Columns {
 
 impl Columns {
     fn of(pane: &PaneArea, scene: &Scene<'_>) -> Self {
-        let room = usize::from(pane.inner.width.saturating_sub(1));
+        let room = text_room(pane.inner.width);
         match pane.pane {
             Pane::Nodes => Self::Nodes(nodes::NodeColumns::of(scene, room)),
-            Pane::Resources => Self::Resources(resources::ResourceColumns::of(&pane.rows, scene, room)),
+            Pane::Resources => Self::Resources(resources::ResourceColumns::of(scene, room)),
             Pane::Replication => Self::Replication(replication::ReplicationColumns::of(scene, room)),
             Pane::Quorum => Self::Quorum,
-            Pane::Events => Self::Events(events::EventColumns::of(pane, scene, room)),
+            Pane::Events => Self::Events(events::EventColumns::of(scene, room)),
             Pane::Findings => Self::Findings,
         }
     }
@@ -253,11 +241,11 @@ impl Columns {
     /// The lines of a row, for the given columns and lines.
     fn lines(&self, row: &Row, (room, max_lines): (usize, usize), scene: &Scene<'_>) -> Vec<Line> {
         match (self, &row.subject) {
-            (Self::Nodes(columns), Subject::Node(name)) => vec![nodes::line(name, columns, scene)],
+            (Self::Nodes(columns), Subject::Node(name)) => vec![nodes::line(name, columns, room, scene)],
             (Self::Resources(columns), Subject::Resource(path)) => {
                 vec![resources::line(path, row, columns, room, scene)]
             }
-            (Self::Replication(columns), subject) => replication::lines(subject, columns, room, scene),
+            (Self::Replication(columns), subject) => replication::lines(subject, columns, room, max_lines, scene),
             (Self::Quorum, subject) => quorum::lines(subject, room, scene),
             (Self::Events(columns), Subject::Happening(at)) => events::lines(*at, columns, room, max_lines, scene),
             (Self::Findings | Self::Resources(_), Subject::Finding(key)) => {

@@ -3,7 +3,7 @@
 use super::widest;
 use crate::model::reports::machine::MachineUsage;
 use crate::model::tools::tool_value::ValueSubject;
-use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState, units};
+use crate::model::{Feed, Freshness, Item, NodeConnection, NodeKind, NodeName, NodeRow, NodeState, units};
 use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -18,60 +18,47 @@ const MAX_METER_WIDTH: usize = 12;
 /// The columns of the uptime, with its gap.
 const UPTIME_WIDTH: usize = 9;
 
-/// The widths of the columns.
+/// The columns of `UNCLEAN (offline)`. The few longer states also take those of the mark of the DC.
+const STATE_WIDTH: usize = 17;
+
+/// The columns between two cells, and those of the mark of the DC.
+const GAP: usize = 2;
+const DC_WIDTH: usize = 2;
+
+/// The widths of the columns. They follow the names and the room, and no state.
 pub(super) struct NodeColumns {
     name: usize,
-    state: usize,
-    gap: usize,
     /// 0: it is left out.
     running: usize,
-    connection: usize,
     /// `None`: no machine has reported, or not even the figures fit.
     meter: Option<usize>,
     has_uptime: bool,
-    /// Whether a lost connection has room for the time of the next retry.
-    shows_retry: bool,
 }
 
 impl NodeColumns {
     pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
         let rows = &scene.state.nodes;
         let name = widest(rows.iter().map(|row| row.name.as_str()), room / 3);
-        let states: Vec<String> = rows.iter().map(|row| state(row, scene).1).collect();
-        let state = widest(states.iter().map(String::as_str), room / 2);
-        let connection_width =
-            |shows_retry| rows.iter().map(|row| width(&connection(row, shows_retry, scene).1)).max().unwrap_or(0);
-        let running_width = rows.iter().map(|row| running(row, scene).1.len()).max().unwrap_or(0);
-        let needed = |gap: usize, running: bool, shows_retry: bool| {
-            let running = if running { running_width + gap } else { 0 };
-            2 + name + gap + state + gap + 2 + running + gap + connection_width(shows_retry)
-        };
-        let has_counts = rows.iter().any(|row| row.running.is_some());
-        let all = [(2, true, true), (1, true, true), (2, false, true), (1, false, true)];
-        let (gap, running, shows_retry) = all
-            .into_iter()
-            .filter(|(_, running, _)| has_counts || !running)
-            .find(|(gap, running, shows_retry)| needed(*gap, *running, *shows_retry) <= room)
-            .unwrap_or((1, false, false));
+        let parts = scene.app.known_resources().unwrap_or_default().iter().flat_map(Item::primitives).count();
+        let running = format!("{parts}? res").len();
+        let free = room.checked_sub(2 + name + GAP + STATE_WIDTH + GAP + DC_WIDTH + GAP + running);
+        let running = if free.is_some() { running } else { 0 };
 
         let has_usage = rows.iter().any(|row| usage(&row.name, scene).is_some());
-        let free = room.checked_sub(needed(gap, running, shows_retry) + FIGURES_WIDTH).filter(|_| has_usage);
+        let free = free.and_then(|free| free.checked_sub(FIGURES_WIDTH)).filter(|_| has_usage);
         let has_uptime = free.is_some_and(|free| free >= MAX_METER_WIDTH + UPTIME_WIDTH);
         let meter = free.map(|free| ((free - if has_uptime { UPTIME_WIDTH } else { 0 }) / 2).min(MAX_METER_WIDTH));
         // A shorter meter would show no level.
         let meter = meter.map(|width| if width < 3 { 0 } else { width });
-        let running = if running { running_width } else { 0 };
-        Self { name, state, gap, running, connection: connection_width(shows_retry), meter, has_uptime, shows_retry }
+        Self { name, running, meter, has_uptime }
     }
 
     pub(super) fn heads(&self) -> Line {
-        let head = |line: Line, width: usize, text: &str| line.cell(width, Tone::Dim, text).space(self.gap);
-        let line = head(Line::default().space(2), self.name, "NODE");
-        let mut line = head(line, self.state + self.gap + 2, "STATE");
+        let mut line = Line::default().space(2).cell(self.name, Tone::Dim, "NODE").space(GAP);
+        line = line.cell(STATE_WIDTH + GAP + DC_WIDTH, Tone::Dim, "STATE");
         if self.running > 0 {
-            line = head(line, self.running, "RUNS");
+            line = line.space(GAP).right(self.running, Tone::Dim, "RUNS");
         }
-        line = line.cell(self.connection, Tone::Dim, if self.connection >= 4 { "DATA" } else { "" });
         if let Some(meter) = self.meter {
             let memory = if meter > 0 { "MEMORY" } else { "MEM" };
             line = line.space(2).cell(meter + 6, Tone::Dim, "LOAD").cell(meter + 5, Tone::Dim, memory);
@@ -80,36 +67,43 @@ impl NodeColumns {
     }
 }
 
-/// The line of a node.
-pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) -> Line {
+/// The line of a node. A note on its connection takes the place of its figures, and else also that of the empty cells before them.
+pub(super) fn line(name: &NodeName, columns: &NodeColumns, room: usize, scene: &Scene<'_>) -> Line {
     let Some(row) = scene.state.node(name) else { return Line::of(Tone::Dim, name.as_str()) };
     let (tone, word, sign) = state(row, scene);
     let name_tone = if tone == Tone::Good || tone == Tone::Dim { Tone::Plain } else { tone };
-    let cells = Line::of(tone, format!("{sign} "))
-        .cell(columns.name, name_tone, &cut_middle(name, columns.name))
-        .space(columns.gap)
-        .cell(columns.state, tone, &word)
-        .space(columns.gap)
-        .cell(2, Tone::Accent, if row.is_dc { "DC" } else { "" });
-    let cells = if columns.running > 0 {
-        let (tone, running) = running(row, scene);
-        cells.space(columns.gap).right(columns.running, tone, &running)
+    let start =
+        Line::of(tone, format!("{sign} ")).cell(columns.name, name_tone, &cut_middle(name, columns.name)).space(GAP);
+    let end_of_state = start.columns() + STATE_WIDTH + GAP + DC_WIDTH;
+    let short = if row.is_dc && width(&word) <= STATE_WIDTH {
+        start.cell(STATE_WIDTH + GAP, tone, &word).and(Tone::Accent, "DC")
     } else {
-        cells
+        start.and(tone, word)
     };
-    let (tone, connection_text) = connection(row, columns.shows_retry, scene);
-    let line = cells.space(columns.gap);
+    let mut line = short.clone().space(end_of_state.saturating_sub(short.columns()));
+    if columns.running > 0 {
+        let (tone, running) = running(row, scene);
+        line = line.space(GAP).right(columns.running, tone, &running);
+    }
+
+    let fits_after = |line: &Line, note: usize| line.columns() + GAP + note <= room;
+    let retry_width = longest_retry_note(row);
+    let (tone, text) = connection(row, retry_width.is_some_and(|note| fits_after(&short, note)), scene);
+    let mut note = if text.is_empty() { Line::default() } else { Line::default().space(GAP).and(tone, text) };
     let mut values = scene.cluster.tool_values(scene.now).into_iter().map(|(_, value)| value);
     if let Some(value) = values.find(|value| matches!(&value.subject, ValueSubject::Node(node) if node == name)) {
-        return line.and(tone, connection_text).space(2).and(Tone::Warn, value.to_string());
+        note = note.space(GAP).and(Tone::Warn, value.to_string());
     }
-    let Some((usage, width)) = usage(name, scene).zip(columns.meter) else { return line.and(tone, connection_text) };
+    if !note.0.is_empty() {
+        let needed = retry_width.unwrap_or(0).max(note.columns() - GAP);
+        return if fits_after(&line, needed) { line } else { short }.joined(note);
+    }
+    let Some((usage, width)) = usage(name, scene).zip(columns.meter) else { return line };
 
     let load = f64::from(usage.load) / 100.0;
     let load_text = if load < 9.95 { format!("{load:.1}") } else { format!("{load:.0}") };
     let memory = usage.memory_percent();
     let line = line
-        .cell(columns.connection, tone, &connection_text)
         .space(2)
         .joined(meter((usage.load / usage.cpus.max(1)).into(), width))
         .right(4, Tone::Plain, &load_text)
@@ -157,6 +151,12 @@ fn running(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String) {
         Some(number) => (Tone::Dim, format!("{number}? res")),
         None => (Tone::Dim, String::new()),
     }
+}
+
+/// The width of the note of a lost connection with its next retry. It decides the place, so the note stays while it counts down.
+fn longest_retry_note(row: &NodeRow) -> Option<usize> {
+    let NodeConnection::Lost { trouble: error, .. } = &row.sight else { return None };
+    Some(width(&format!("{} {}, retry in 10 s", symbols::SILENT, error.kind.word())))
 }
 
 /// The connection of hatui to the node. Live data has no text, so that any text draws the eye.

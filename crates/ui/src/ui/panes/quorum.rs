@@ -2,7 +2,7 @@
 
 use super::folded;
 use crate::app::Subject;
-use crate::model::{Feed, LinkRow, LinkState, NodeName, Partition, QuorumStatus, units};
+use crate::model::{Feed, LinkRow, LinkState, NodeName, NodeState, Partition, QuorumStatus, units};
 use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -103,9 +103,12 @@ fn partition(at: usize, partition: &Partition, is_split: bool) -> Vec<Line> {
 }
 
 fn link(row: &LinkRow, room: usize, scene: &Scene<'_>) -> Line {
+    let is_gone = |node: &NodeName| scene.is_silent(node) || scene.node_state(node) == NodeState::Offline;
     let (tone, sign) = match row.state() {
         None => (Tone::Warn, symbols::UNKNOWN),
         Some(LinkState::Connected) => (Tone::Good, symbols::GOOD),
+        // The row of a lost node has the alarm, and its links only follow from that.
+        Some(LinkState::Disconnected) if is_gone(&row.a) || is_gone(&row.b) => (Tone::Warn, symbols::WARN),
         Some(LinkState::Disconnected) => (Tone::Bad, symbols::BAD),
         Some(LinkState::Other(_)) => (Tone::Warn, symbols::WARN),
     };

@@ -17,7 +17,13 @@ use crate::ui::widgets::line::width;
 const MAX_NAME_WIDTH: usize = 20;
 
 /// From this width on, a resync is on one line.
-pub(super) const ONE_LINE: usize = 110;
+pub(super) const ONE_LINE: usize = 109;
+
+/// The bar of a resync that has to do with one line of a narrower pane.
+const SHORT_BAR: usize = 10;
+
+/// The least widths of a database's columns, which are those of its usual values: role, state and lag.
+const DATABASE_CELLS: [usize; 5] = [0, 7, 15, 8, 0];
 
 /// The widths of the columns.
 pub(super) struct ReplicationColumns {
@@ -33,14 +39,14 @@ impl ReplicationColumns {
         let copies = scene.state.replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|row| &row.copies);
         let of_databases = scene.cluster.databases().sets.iter().flat_map(|set| &set.copies);
         let node = widest(copies.map(|copy| copy.node.as_str()), room / 3);
-        let mut cells = copy_lines::HEADS.map(str::len);
+        let mut cells: [usize; 5] = core::array::from_fn(|at| copy_lines::HEADS[at].len().max(DATABASE_CELLS[at]));
         for row in of_databases.map(copy_lines::cells) {
             cells.iter_mut().zip(row).for_each(|(most, (_, text))| *most = width(&text).min(room / 3).max(*most));
         }
         Self {
             node,
             role: 9,
-            bar: room.saturating_sub(2 * node + 15).clamp(8, if room + 1 < ONE_LINE { 60 } else { 30 }),
+            bar: room.saturating_sub(2 * node + 15).clamp(8, if room < ONE_LINE { 60 } else { 30 }),
             cells,
         }
     }
@@ -67,7 +73,13 @@ impl ReplicationColumns {
 }
 
 /// The lines of a row.
-pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
+pub(super) fn lines(
+    subject: &Subject,
+    columns: &ReplicationColumns,
+    room: usize,
+    max_lines: usize,
+    scene: &Scene<'_>,
+) -> Vec<Line> {
     if let Some(set) = subject.database(scene.cluster) {
         let line = match subject {
             Subject::Copy(.., node) => set.copy(node).map(|copy| database_copy(copy, columns, room)),
@@ -82,7 +94,7 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
         Some((replica, replica.volumes.iter().find(|row| row.number == number)?))
     };
     match subject {
-        Subject::Replica(name) => replica(name).map(|replica| vec![head(replica)]),
+        Subject::Replica(name) => replica(name).map(|replica| vec![fitting_head(replica, room)]),
         Subject::Copy(name, number, node) => volume(name, *number).and_then(|(replica, volume)| {
             let volume_copy = volume.copies.iter().find(|volume_copy| volume_copy.node == *node)?;
             let line = copy(replica, volume, volume_copy, scene.is_silent(node), columns);
@@ -95,7 +107,7 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
         }),
         Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(replica, volume)| {
             let found = volume.syncs.iter().find(|resync| resync.source == *from && resync.target == *to)?;
-            Some(resync_lines(found, (replica.volumes.len() > 1).then_some(*number), columns, room, scene))
+            Some(resync_lines(found, (replica.volumes.len() > 1).then_some(*number), columns, room, max_lines, scene))
         }),
         Subject::Tie(name, a, b) => replica(name).and_then(|replica| {
             let found = replica.ties.iter().find(|connection| connection.a == *a && connection.b == *b)?;
@@ -142,8 +154,8 @@ pub(super) fn divergence(scene: &Scene<'_>) -> Line {
         .and(Tone::Warn, format!("{text}{others} "))
 }
 
-/// The line of a DRBD resource: name, size, copies that are UpToDate, suspended I/O.
-pub(in crate::ui) fn head(replica: &ReplicaSet) -> Line {
+/// The name of a DRBD resource, with its size.
+fn name_and_size(replica: &ReplicaSet) -> Line {
     let mut line = Line::of(Tone::Title, replica.name.as_str());
     let known: Option<u64> = replica.volumes.iter().map(|volume| volume.size_kib).sum();
     if let Some(kib) = known.filter(|_| !replica.volumes.is_empty()) {
@@ -152,6 +164,31 @@ pub(in crate::ui) fn head(replica: &ReplicaSet) -> Line {
     if replica.volumes.len() > 1 {
         line = line.and(Tone::Dim, format!("  {} volumes", replica.volumes.len()));
     }
+    line
+}
+
+/// The width of [`head`] while all copies are UpToDate.
+pub(super) fn sound_head_width(replica: &ReplicaSet) -> usize {
+    let wanted = replica.volumes.iter().map(ReplicaVolume::wanted).max().unwrap_or(0);
+    name_and_size(replica).columns() + width(&copy_count(wanted, wanted))
+}
+
+fn copy_count(up_to_date: usize, wanted: usize) -> String {
+    format!("  {up_to_date} of {wanted} copies UpToDate")
+}
+
+/// The line of a DRBD resource: name, size, copies that are UpToDate, suspended I/O.
+pub(in crate::ui) fn head(replica: &ReplicaSet) -> Line {
+    with_state(name_and_size(replica), replica)
+}
+
+/// The size gives way to the state.
+fn fitting_head(replica: &ReplicaSet, room: usize) -> Line {
+    let whole = head(replica);
+    if whole.columns() <= room { whole } else { with_state(Line::of(Tone::Title, replica.name.as_str()), replica) }
+}
+
+fn with_state(mut line: Line, replica: &ReplicaSet) -> Line {
     let up_to_date = replica.volumes.iter().map(ReplicaVolume::up_to_date).min().unwrap_or(0);
     let wanted = replica.volumes.iter().map(ReplicaVolume::wanted).max().unwrap_or(0);
     let tone = match up_to_date {
@@ -176,7 +213,7 @@ pub(in crate::ui) fn head(replica: &ReplicaSet) -> Line {
     } else if disconnected {
         line.and(Tone::Warn, format!("  not connected{copies}"))
     } else {
-        line.and(tone, format!("  {up_to_date} of {wanted} copies UpToDate"))
+        line.and(tone, copy_count(up_to_date, wanted))
     };
     for (node, why) in &replica.suspended {
         let text = format!("  {} I/O suspended on {node}: {}", symbols::BAD, units::joined(why, ", "));
@@ -242,8 +279,10 @@ fn resync_lines(
     volume: Option<u32>,
     columns: &ReplicationColumns,
     room: usize,
+    max_lines: usize,
     scene: &Scene<'_>,
 ) -> Vec<Line> {
+    let is_short = max_lines < 2 && room < ONE_LINE;
     let (stalled, paused) = (resync.stalled(scene.now), resync.is_paused());
     // The tone of the keys is the only bold colour that is no alarm.
     let tone = if stalled.is_some() || paused { Tone::Warn } else { Tone::Key };
@@ -256,7 +295,7 @@ fn resync_lines(
         .space(1);
     let first = match resync.done {
         Some(done) => {
-            let (full, empty) = bar(done, columns.bar);
+            let (full, empty) = bar(done, if is_short { SHORT_BAR } else { columns.bar });
             cells.and(tone, full).and(Tone::Dim, empty).space(1).and(tone, done.to_string())
         }
         None if resync.state.is_congested() => cells.and(tone, "falls behind"),
@@ -268,7 +307,7 @@ fn resync_lines(
     } else if let Some(stalled) = stalled {
         parts.push((Tone::Warn, format!("no progress for {}", units::format_seconds(stalled.as_secs()))));
     }
-    if let Some(rate) = resync.rate_kib_s.filter(|_| !paused && stalled.is_none()) {
+    if let Some(rate) = resync.rate_kib_s.filter(|_| !is_short && !paused && stalled.is_none()) {
         parts.push((Tone::Plain, units::rate(rate)));
     }
     if let Some(left) = resync.left_kib {
@@ -280,13 +319,24 @@ fn resync_lines(
     if let Some(found) = resync.found_kib.filter(|found| *found > 0) {
         parts.insert(0, (Tone::Warn, format!("{} differ", units::size(found))));
     }
-    let volume = volume.map_or_else(String::new, |number| format!("/{number} "));
-    let mut second = Line::of(Tone::Dim, format!("{volume}{}", resync.state.word()));
-    for (tone, word) in parts {
-        second = second.and(Tone::Plain, "  ").and(tone, word);
+    if is_short {
+        return vec![with_fitting(first, parts, room)];
     }
-    // The height of the row is computed from the width of the pane, which is one column more.
-    folded(first, second, room + 1 >= ONE_LINE, 3)
+    let volume = volume.map_or_else(String::new, |number| format!("/{number} "));
+    let state = Line::of(Tone::Dim, format!("{volume}{}", resync.state.word()));
+    let is_one_line = room >= ONE_LINE;
+    let rest = room.saturating_sub(if is_one_line { first.columns() + 2 } else { 3 });
+    folded(first, with_fitting(state, parts, rest), is_one_line, 3)
+}
+
+/// The line with those parts after it that fit whole into `room` columns.
+fn with_fitting(mut line: Line, parts: Vec<(Tone, String)>, room: usize) -> Line {
+    for (tone, text) in parts {
+        if line.columns() + 2 + width(&text) <= room {
+            line = line.space(2).and(tone, text);
+        }
+    }
+    line
 }
 
 fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usize, scene: &Scene<'_>) -> Line {

@@ -13,45 +13,83 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::width;
 
-/// The widths of the columns.
+/// The widths of the columns. They follow the configuration and the room, and no state.
 pub(super) struct ResourceColumns {
     name: usize,
-    role: usize,
     node: usize,
     agent: usize,
+    gap: usize,
 }
 
-/// The width of the longest usual role.
-const ROLE_WIDTH: usize = 10;
+/// The width of the longest usual role: `was Unpromoted`.
+const ROLE_WIDTH: usize = 14;
+
+/// The columns that the notes should have beside the name of a spare node.
+const NOTES_WIDTH: usize = 7;
+
+const AGENT_WIDTH: usize = 26;
+
+/// The widest name in a branch, with its indent.
+fn widest_name(branch: Branch<'_>) -> usize {
+    let below = branch.children().into_iter().map(|child| 2 + widest_name(child));
+    below.fold(width(branch.id().as_str()), usize::max)
+}
 
 impl ResourceColumns {
-    pub(super) fn of(rows: &[Row], scene: &Scene<'_>, room: usize) -> Self {
-        let names = rows.iter().filter_map(|row| match &row.subject {
-            Subject::Resource(path) => Some(usize::from(row.depth) * 2 + width(path.id.as_str())),
-            _ => None,
-        });
-        let name = names.max().unwrap_or(0).min(room / 2);
-        let nodes = scene.state.nodes.iter().map(|row| row.name.as_str());
-        let node = widest(nodes, room / 4);
-        // `was` needs room where a role can be old.
-        let reliable = scene.status_is_fresh() && scene.state.nodes.iter().all(|row| is_reliable(row.state));
-        let role = if reliable { ROLE_WIDTH } else { 4 + ROLE_WIDTH };
-        // Names of nodes differ at their ends, which the edge of the pane must not cut.
-        let node = node.min(room.saturating_sub(2 + name + 2 + role + 2 + 2));
+    pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
+        let items = scene.app.known_resources().unwrap_or_default().iter();
+        let name = items.map(|item| widest_name(Branch::Item(item))).max().unwrap_or(0).min(room / 2);
+        let node = widest(scene.state.nodes.iter().map(|row| row.name.as_str()), room / 4);
+        let rest = room.saturating_sub(2 + name + ROLE_WIDTH + node);
+        let gap = if rest >= 3 * 2 + NOTES_WIDTH + node { 2 } else { 1 };
         // The agent is shown only if the notes still fit.
-        let rest = room.saturating_sub(2 + name + 2 + role + 2 + node + 2);
-        let agent = if rest >= 52 { 26 } else { 0 };
-        Self { name, role, node, agent }
+        let agent = if rest >= 4 * gap + AGENT_WIDTH + NOTES_WIDTH + node + 4 { AGENT_WIDTH } else { 0 };
+        // Names of nodes differ at their ends, which the edge of the pane must not cut.
+        let node = node.min(room.saturating_sub(2 + name + ROLE_WIDTH + 2 * gap));
+        Self { name, node, agent, gap }
     }
 
     pub(super) fn heads(&self) -> Line {
-        let head = |line: Line, (width, text): (usize, &str)| line.space(2).cell(width, Tone::Dim, text);
-        let heads = [(self.name, "RESOURCE"), (self.role, "STATE"), (self.node, "NODE"), (self.agent, "AGENT")];
-        heads
-            .map(|(width, text)| (width, if text.len() <= width { text } else { "" }))
-            .into_iter()
-            .fold(Line::default(), head)
+        let mut line = Line::default().space(2);
+        for (width, text) in
+            [(self.name, "RESOURCE"), (ROLE_WIDTH, "STATE"), (self.node, "NODE"), (self.agent, "AGENT")]
+        {
+            line = line.cell(width, Tone::Dim, if text.len() <= width { text } else { "" }).space(self.gap);
+        }
+        line
     }
+
+    /// The line with the cells after its name, up to the column of the notes.
+    fn with_cells(&self, line: Line, (tone, word): (Tone, &str), node: &str, agent: &str) -> Line {
+        let line = line.space(self.gap).cell(ROLE_WIDTH, tone, word).space(self.gap);
+        let line = line.cell(self.node, Tone::Plain, &cut_middle(node, self.node)).space(self.gap);
+        if self.agent > 0 { line.cell(self.agent, Tone::Dim, agent).space(self.gap) } else { line }
+    }
+}
+
+/// The one line of several fence devices. The device that needs attention most stands for all, and is named if the others differ.
+pub(super) fn fence_devices_line(rows: &[Row], columns: &ResourceColumns, room: usize, scene: &Scene<'_>) -> Line {
+    let resources = scene.app.known_resources().unwrap_or_default();
+    let mut devices = Vec::new();
+    for row in rows {
+        let Subject::Resource(path) = &row.subject else { continue };
+        let device = Branch::at(resources, &path.place).and_then(Branch::primitive);
+        devices.extend(device.map(|device| (device, StateLabel::of(device, scene))));
+    }
+    let Some((device, worst)) = devices.iter().max_by_key(|(_, state)| state.attention) else { return Line::default() };
+    let names = [format!("{} fence devices", devices.len()), format!("{} devices", devices.len())];
+    let name = first_fitting(names, columns.name).unwrap_or_else(|| "fencing".to_owned());
+    let tone = worst.attention.tone();
+    let line = Line::of(tone, format!("{} ", worst.sign)).cell(columns.name, Tone::Plain, &name);
+    let line = columns.with_cells(line, (tone, &worst.word), "", "");
+    let alike = devices.iter().filter(|(_, state)| state.word == worst.word).count();
+    if alike == devices.len() {
+        return line;
+    }
+    let share = format!("{alike} of {}", devices.len());
+    let forms = (alike == 1).then(|| format!("{share}: {}", device.id)).into_iter().chain([share]);
+    let note = first_fitting(forms, room.saturating_sub(line.columns()));
+    line.and(Tone::Dim, note.unwrap_or_default())
 }
 
 /// The line of a resource; of a service, with where it would go if its node were lost.
@@ -88,20 +126,14 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
     if let Some(primitive) = branch.primitive() {
         let state = StateLabel::of(primitive, scene);
         let tone = state.attention.tone();
-        let name = if state.attention == Attention::Sound { Tone::Plain } else { tone };
+        let name = if matches!(state.attention, Attention::Sound | Attention::Lost) { Tone::Plain } else { tone };
         let on: Vec<&str> = primitive.on.iter().map(NodeName::as_str).collect();
-        let mut cells = Line::default()
-            .space(indent)
-            .and(tone, format!("{} ", state.sign))
-            .cell(name_room, name, primitive.id.as_str())
-            .space(2)
-            .cell(columns.role, tone, &state.word)
-            .space(2)
-            .cell(columns.node, Tone::Plain, &cut_middle(on.first().copied().unwrap_or_default(), columns.node))
-            .space(2);
-        if columns.agent > 0 {
-            cells = cells.cell(columns.agent, Tone::Dim, &primitive.agent).space(2);
-        }
+        let mut cells = Line::default().space(indent).and(tone, format!("{} ", state.sign)).cell(
+            name_room,
+            name,
+            primitive.id.as_str(),
+        );
+        cells = columns.with_cells(cells, (tone, &state.word), on.first().unwrap_or(&""), &primitive.agent);
         let left = room.saturating_sub(cells.columns());
         let wanted: usize = state.notes.iter().map(|note| width(note.piece().1) + 2).sum();
         for (at, note) in state.notes.iter().enumerate() {
@@ -135,9 +167,11 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
     let wanted: usize = notes.iter().map(|(_, text)| width(text) + 2).sum();
     // The state of a closed branch matters more than its kind.
     if let (Branch::Item(Item::Group(_)), Some(true)) = (branch, row.open) {
-        cells = cells.space(2).joined(group_cells(branch, columns, scene));
+        cells = with_group_cells(cells, branch, columns, scene);
+    } else if row.open != Some(false) && width(&kind) <= ROLE_WIDTH {
+        cells = columns.with_cells(cells, (Tone::Dim, &kind), "", "");
     } else if row.open != Some(false) || cells.columns() + 2 + width(&kind) + wanted <= room {
-        cells = cells.space(2).and(Tone::Dim, kind);
+        cells = cells.space(columns.gap).and(Tone::Dim, kind);
     }
     for (tone, text) in notes {
         let gap = if cells.text().ends_with(' ') { 0 } else { 2 };
@@ -147,21 +181,19 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
 }
 
 /// The state and the node of an open group. Members that differ are represented by the one that needs attention most.
-fn group_cells(group: Branch<'_>, columns: &ResourceColumns, scene: &Scene<'_>) -> Line {
+fn with_group_cells(line: Line, group: Branch<'_>, columns: &ResourceColumns, scene: &Scene<'_>) -> Line {
     let members = group.primitives();
     let worst = members.iter().map(|member| StateLabel::of(member, scene)).max_by_key(|state| state.attention);
-    let Some(StateLabel { attention, word, notes, .. }) = worst else { return Line::of(Tone::Dim, group.kind()) };
+    let Some(StateLabel { attention, word, notes, .. }) = worst else {
+        return columns.with_cells(line, (Tone::Dim, group.kind()), "", "");
+    };
     let node = members.iter().find_map(|member| member.on.first()).map_or("", NodeName::as_str);
-    let cells = Line::default().cell(columns.role, attention.tone(), &word).space(2);
-    let cells = cells.cell(columns.node, Tone::Plain, &cut_middle(node, columns.node)).space(1);
-    let cells =
-        if columns.agent > 0 { cells.space(1).cell(columns.agent, Tone::Dim, group.kind()).space(1) } else { cells };
-    for note in notes {
-        if let StateNote::Trouble(text) = note {
-            return cells.space(1).and(Tone::Bad, text);
-        }
+    let line = columns.with_cells(line, (attention.tone(), &word), node, group.kind());
+    let trouble = notes.iter().find(|note| matches!(note, StateNote::Trouble(_) | StateNote::Lost(_)));
+    match trouble.map(StateNote::piece) {
+        Some((tone, text)) => line.and(tone, text),
+        None => line,
     }
-    cells
 }
 
 /// How much attention the state of a resource needs, from the least.
@@ -173,6 +205,8 @@ enum Attention {
     Warning,
     /// It is promoted, or changes its role.
     Notable,
+    /// Its node is lost. That node's row has the alarm, so this one does not repeat it.
+    Lost,
     Critical,
 }
 
@@ -181,7 +215,7 @@ impl Attention {
         match self {
             Self::Sound => Tone::Good,
             Self::Inactive => Tone::Dim,
-            Self::Warning => Tone::Warn,
+            Self::Warning | Self::Lost => Tone::Warn,
             Self::Notable => Tone::Accent,
             Self::Critical => Tone::Bad,
         }
@@ -194,6 +228,8 @@ enum StateNote {
     AlsoOn(String),
     /// What makes its state critical.
     Trouble(String),
+    /// The state of its lost node.
+    Lost(String),
     Other(Tone, String),
 }
 
@@ -201,6 +237,7 @@ impl StateNote {
     fn piece(&self) -> (Tone, &str) {
         match self {
             Self::AlsoOn(text) | Self::Trouble(text) => (Tone::Bad, text),
+            Self::Lost(text) => (Tone::Dim, text),
             Self::Other(tone, text) => (*tone, text),
         }
     }
@@ -246,10 +283,10 @@ impl StateLabel {
         }
         // The state on a lost node is unknown, whatever the cluster status reports.
         if let Some(lost) = primitive.on.iter().find(|node| !is_reliable(scene.node_state(node))) {
-            (attention, sign) = (Attention::Critical, symbols::UNKNOWN);
+            (attention, sign) = (attention.max(Attention::Lost), symbols::UNKNOWN);
             let state = short(scene.node_state(lost));
             let note = if primitive.on.len() > 1 { format!("{lost} {state}") } else { state.to_owned() };
-            notes.insert(0, StateNote::Trouble(note));
+            notes.insert(0, StateNote::Lost(note));
             word = format!("was {role}");
         }
         if is_set(primitive.failed) {
@@ -308,12 +345,13 @@ fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, St
     let mut notes = flags(branch);
     let states: Vec<StateLabel> = primitives.iter().map(|primitive| StateLabel::of(primitive, scene)).collect();
     let bad = states.iter().filter(|state| state.attention == Attention::Critical).count();
+    let lost = states.iter().filter(|state| state.attention == Attention::Lost).count();
     let warn = states.iter().filter(|state| state.attention == Attention::Warning).count();
     let runs = |primitive: &&&Primitive| !matches!(primitive.role, Role::Stopped | Role::Unknown);
     let running = primitives.iter().filter(runs).count();
     if closed {
         let all = primitives.len();
-        let healthy = running == all && bad == 0 && warn == 0 && scene.status_is_fresh();
+        let healthy = running == all && bad + lost + warn == 0 && scene.status_is_fresh();
         notes.push((if healthy { Tone::Good } else { Tone::Plain }, format!("{running}/{all} started")));
         let promoted = primitives.iter().filter(|primitive| primitive.role == Role::Promoted);
         let promoted = joined(promoted.flat_map(|primitive| &primitive.on), " ");
@@ -325,6 +363,8 @@ fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, St
         }
         if bad > 0 {
             notes.push((Tone::Bad, format!("{} {bad} critical", symbols::BAD)));
+        } else if lost > 0 {
+            notes.push((Tone::Warn, format!("{} {lost} unknown", symbols::UNKNOWN)));
         } else if warn > 0 {
             notes.push((Tone::Warn, format!("{} {}", symbols::WARN, count(warn, "warning"))));
         }

@@ -11,7 +11,7 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 
 /// Whether all that a pane shows is known to be in order.
-pub(in crate::ui) fn is_sound(pane: Pane, scene: &Scene<'_>) -> bool {
+fn is_sound(pane: Pane, scene: &Scene<'_>) -> bool {
     let state = scene.state;
     match pane {
         Pane::Nodes => state.nodes.iter().all(|row| row.state.is_up()) && scene.status_is_fresh(),
