@@ -42,7 +42,7 @@ static PATTERNS: LazyLock<Vec<FieldPattern>> = LazyLock::new(|| {
         ("0", "verdict", format!(" ({VERDICTS}) ")),
         ("0", "headline", format!(" (?:{VERDICTS}) +(\\S)")),
         ("0", "DEMO", " (DEMO) ".to_owned()),
-        ("0", "clock", r" (\d\d:\d\d:\d\d) *$".to_owned()),
+        ("0", "clock", r" (\d\d:\d\d:\d\d) *(?:DEMO *)?$".to_owned()),
         ("1", "tabs", "(S Stage)".to_owned()),
         ("1", "keys", "(< > tabs)".to_owned()),
         ("1", "quorum", "  (quorum) ".to_owned()),

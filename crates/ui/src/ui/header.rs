@@ -119,8 +119,9 @@ fn badge(sign: &str, word: &str, columns: u16) -> Line {
 fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let short = area.width < 100;
     let banners = banners(scene, short);
-    // On a narrow screen the clock gives way to a problem, which would move the labels. So they replace it.
-    let has_clock = !scene.cluster.is_recorded() && (!short || banners.is_empty());
+    // On a narrow screen, a label that comes and goes replaces the clock.
+    let has_passing_label = banners.iter().any(|(part, _)| *part == ScreenPart::Paused);
+    let has_clock = !scene.cluster.is_recorded() && (!short || !has_passing_label);
     let time = clock::time(scene.app.session.now(), scene.utc_offset_s);
     let mut clock = if has_clock { format!(" {time} ") } else { String::new() };
     let mut is_calm = false;
@@ -157,5 +158,10 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let left = Rect { width: area.width - right, ..area };
     put_line(buffer, left, &start.and(Tone::Title, headline), scene);
     buffer.set_style(badge_area.intersection(left), scene.theme.badge(tone));
+    if short {
+        // The clock gives way to a problem, so it stands where that moves no label.
+        put(buffer, after(area, left.width), &clock, scene.tone(Tone::Dim));
+        clock.clear();
+    }
     draw_right_end(buffer, area, banners, &clock, scene);
 }

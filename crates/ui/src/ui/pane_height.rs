@@ -88,6 +88,10 @@ impl<'a> PaneDemands<'a> {
         self.is_still || self.shape.trouble > TroubleRoom::None
     }
 
+    fn is_filtered(&self) -> bool {
+        !self.is_still && !self.app.screen().filter.is_empty()
+    }
+
     /// Whether a pane has a chart for its spare rows.
     pub(super) fn has_chart(&self, pane: Pane) -> bool {
         match pane {
@@ -100,6 +104,9 @@ impl<'a> PaneDemands<'a> {
     /// The rows that a pane is laid out for; 0: it only tells why it is empty.
     pub(super) fn row_count(&self, pane: Pane) -> u16 {
         lines(match pane {
+            // A small screen gives the rows that a filter frees to the matches of other panes.
+            Pane::Findings if self.is_filtered() => self.shape.findings.min(2 * self.app.rows(pane).len()),
+            _ if self.is_filtered() => self.app.rows(pane).len(),
             Pane::Nodes => self.shape.nodes,
             // In a large cluster, trouble opens branches.
             Pane::Resources if self.is_still => {
@@ -152,7 +159,8 @@ impl<'a> PaneDemands<'a> {
     fn resources(&self, count: u16) -> PaneDemand {
         let is_device = |item: &&Item| matches!(item, Item::Primitive(primitive) if primitive.is_fence_device());
         let devices = self.app.known_resources().unwrap_or_default().iter().filter(is_device).count();
-        let folded = count.saturating_sub(lines(devices).saturating_sub(1)).max(1);
+        let saved = if self.is_filtered() { 0 } else { lines(devices).saturating_sub(1) };
+        let folded = count.saturating_sub(saved).max(1);
         // Trouble adds rows to the other panes. The few resources of a pair must not make room for them.
         let is_at_top = matches!(self.app.screen().focus, Pane::Nodes | Pane::Resources);
         let min = if is_at_top && count <= self.screen_rows / 8 * 3 { folded } else { 3 };

@@ -15,7 +15,7 @@ from .logins import Login
 
 # The figures of the header and of some logs are whole seconds.
 ROUNDING_SECONDS = 1
-HEADER = re.compile(r"last downtime ([\d.]+)(?:–([\d.]+))? (s|min)")
+HEADER = re.compile(r"  (?:last )?downtime ([\d.]+)(?:–([\d.]+))? (s|min)")
 
 
 @dataclass(frozen=True)
