@@ -165,8 +165,9 @@ impl Terminal {
 
     /// Waits until a changed screen accepts keys: until the clock in the header has changed twice.
     pub fn wait_for_stable_screen(&self) {
-        let clock =
-            |screen: &str| screen.lines().next().and_then(|line| line.split_whitespace().last()).map(str::to_owned);
+        // On a narrow screen, the labels stand after the clock.
+        let is_no_label = |word: &&str| !["DEMO", "READ-ONLY"].contains(word);
+        let clock = |screen: &str| screen.lines().next()?.split_whitespace().rfind(is_no_label).map(str::to_owned);
         for _ in 0..2 {
             let before = clock(&self.screen());
             self.wait("another second", Duration::from_secs(15), |screen| clock(screen) != before);
