@@ -219,7 +219,7 @@ struct Peers<'a> {
     lost: BTreeSet<&'a NodeName>,
 }
 
-/// The name of a peer that is not known to be any node, so that its copy still counts.
+/// The name of a peer whose node is unknown, so that its copy still counts.
 fn unnamed_peer() -> NodeName {
     NodeName::new("peer")
 }

@@ -199,7 +199,7 @@ fn left_behind(context: &RuleContext<'_>, replica: &ReplicaSet) -> Vec<RuleOutco
             continue;
         }
         let name = &replica.name;
-        let title = format!("DRBD {name}: copy on {node} may be old: {primary} was Primary without it");
+        let title = format!("DRBD {name}: copy on {node} may be old, because {primary} was Primary without it");
         let finding = warning(Rule::DrbdMayBeOld, Topic::from(name).on(node), title)
             .meaning(format!("The copy is UpToDate, but lacks what {primary} has written since they lost contact"))
             .help(Fix::advice(format!("bring {primary} back, and compare the copies before you write more")));
