@@ -1,6 +1,7 @@
 //! Each frame of a failover of the pair, for each cause, place of the DC and version of DRBD.
 
 use hatui_action::action::OutagePhase;
+use hatui_app::text::Key;
 use hatui_model::model::Rule;
 use hatui_model::model::cluster::findings::Severity;
 use hatui_sim::{FaultTarget, Scenario};
@@ -128,6 +129,26 @@ async fn each_frame_of_a_failover_is_true() {
         reports.extend(play(scene, seed).await.report().map(|report| format!("seed {seed}, {scene:?}: {report}")));
     }
     assert!(reports.is_empty(), "{}", reports.join("\n"));
+}
+
+/// The status lists a node that was fenced by hand as online, until Corosync has lost it.
+#[tokio::test(start_paused = true)]
+async fn panes_show_no_present_role_on_a_fenced_node() {
+    let mut play = start(TWO_NODES, 1).await;
+    play.cause(Mishap::OwnFencing(0)).await;
+    play.open.press(&[Key::Esc]);
+    while !play.truth.now().fenced.contains(&0) {
+        play.watch_ms(500).await;
+    }
+    for _ in 0..8 {
+        play.watch_ms(500).await;
+        let screen = play.screen();
+        let rows = screen.split(['\n', '│', '┃']).map(|row| row.split_whitespace().collect::<Vec<_>>().join(" "));
+        let present = ["store Promoted ha-node-1", "Started ha-node-1", "ha-node-1 Primary", "ha-node-1 online"];
+        for row in rows.filter(|row| !row.contains("was ") && !row.contains(" on ha-node-1")) {
+            assert!(!present.iter().any(|text| row.contains(text)), "{row}\n{screen}");
+        }
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -109,6 +109,11 @@ impl<'a> Scene<'a> {
         self.app.is_lost(node) && !self.state.node(node).is_some_and(is_live)
     }
 
+    /// Whether a node was fenced, and the cluster status still has its state from before.
+    pub(super) fn is_just_fenced(&self, node: &NodeName) -> bool {
+        self.cluster.is_fenced_unrecorded(node, self.now)
+    }
+
     /// The state of a node in the cluster status.
     pub(super) fn node_state(&self, name: &NodeName) -> NodeState {
         self.state.node(name).map_or(NodeState::Unknown, |row| row.state)

@@ -123,6 +123,9 @@ pub(in crate::ui) fn state(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String, &
     if scene.cluster.planned_stop().is_some() && row.sight.is_fresh() {
         return (Tone::Dim, "stopped".to_owned(), symbols::INACTIVE);
     }
+    if scene.is_just_fenced(&row.name) {
+        return (Tone::Bad, "fenced".to_owned(), symbols::BAD);
+    }
     let (tone, sign) = match row.state {
         NodeState::Online => (Tone::Good, symbols::GOOD),
         state if state.is_unclean() => (Tone::Bad, symbols::BAD),

@@ -265,6 +265,8 @@ fn copy(
         .and(tone, word);
     if copy.client {
         cells = cells.and(Tone::Dim, " (by configuration)");
+    } else if replica.lost_primaries.contains(&copy.node) {
+        cells = cells.and(Tone::Dim, " (was Primary)");
     } else if is_silent && copy.disk.is_some() {
         cells = cells.and(Tone::Dim, " (last known)");
     } else if !copy.self_reported && copy.disk.is_some() {

@@ -282,9 +282,10 @@ impl StateLabel {
             notes.push(StateNote::AlsoOn(format!("also on {}", joined(primitive.on.iter().skip(1), " and "))));
         }
         // The state on a lost node is unknown, whatever the cluster status reports.
-        if let Some(lost) = primitive.on.iter().find(|node| !is_reliable(scene.node_state(node))) {
+        let is_lost = |node: &&NodeName| scene.is_just_fenced(node) || !is_reliable(scene.node_state(node));
+        if let Some(lost) = primitive.on.iter().find(is_lost) {
             (attention, sign) = (attention.max(Attention::Lost), symbols::UNKNOWN);
-            let state = short(scene.node_state(lost));
+            let state = if scene.is_just_fenced(lost) { "fenced" } else { short(scene.node_state(lost)) };
             let note = if primitive.on.len() > 1 { format!("{lost} {state}") } else { state.to_owned() };
             notes.insert(0, StateNote::Lost(note));
             word = format!("was {role}");
