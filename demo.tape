@@ -88,6 +88,9 @@ Wait+Screen /Run it/
 Screenshot docs/pictures/preview.png
 Sleep 3s
 Type "y"
+Wait+Screen /moved web to ha-node-1 in \d+\.\d s, web down \d/
+Sleep 2s
+Type "a"
 Wait+Screen /done in \d+\.\d s, web down \d/
 Screenshot docs/pictures/result.png
 Sleep 3s

@@ -4,7 +4,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use hatui_test_harness::lab::{EMPTY_PAIR, Lab, NODES};
-use hatui_test_harness::operator::Operator;
+use hatui_test_harness::operator::{Operator, has_good_result};
 use hatui_test_harness::screen::row_contains;
 use hatui_test_harness::terminal::Terminal;
 use hatui_test_harness::wait_until;
@@ -194,7 +194,7 @@ fn shared_connection(lab: &Lab) {
     operator.terminal.keys(":node standby ha-node-2\r");
     operator.confirm();
     let mut terminal = operator.terminal;
-    terminal.wait_for(": done", 60);
+    terminal.wait("the result", Duration::from_mins(1), |screen| has_good_result(screen) || screen.contains(": done"));
     for mut session in sessions {
         let _ = session.kill();
         session.wait().unwrap();

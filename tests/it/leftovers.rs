@@ -200,14 +200,7 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
     for key in [Key::Char('q'), Key::Ctrl('c')] {
         let folder = Folder::new("leave");
         let mut session = restarting(&folder).await;
-        // The page is closed; the action keeps running.
-        session.press(&[Key::Esc]);
-        assert!(
-            session
-                .app
-                .action_status()
-                .is_some_and(|status_line| status_line.description.starts_with("wait until web is stopped"))
-        );
+        assert!(session.app.action_rows(120)[0].text().contains("wait until web is stopped"));
         session.press(&[key]);
         assert!(!session.quit, "asked once more");
         let notice = session.app.screen().notice.clone().unwrap_or_default();

@@ -5,6 +5,7 @@
 )]
 
 mod action_laws;
+mod action_rows;
 mod action_screens;
 mod agents;
 mod agreement;

@@ -106,7 +106,7 @@ def move(mode: Mode) -> Failover:
             await_text(tmux, "Now → after")
             time.sleep(1)
             measured = failover([*tmux, "send-keys", "y"])
-            await_text(tmux, "done")
+            await_text(tmux, f"moved web to {target} in")
         else:
             measured = failover([lab.PROGRAM, "exec", target, "crm_resource", "--move", "-r", "web", "-N", target])
     lab.shell(target, "crm_resource --clear -r web >/dev/null")

@@ -102,14 +102,16 @@ fn run(operator: &mut Operator, label: &str, typed: Option<&str>) -> Verdict {
         operator.press("d", "the copies", |screen| screen.contains("no split brain: the copies are only disconnected"));
     }
     operator.choose("d", label);
+    operator
+        .terminal
+        .wait("the preview", TIMEOUT, |screen| screen.contains("to confirm: ") || screen.contains("[ Run it ]"));
+    let screen = operator.terminal.screen();
+    let title = screen.split_once("┏ ").and_then(|(_, rest)| rest.split_once(" ━")).unwrap().0;
     if let Some(name) = typed {
         operator.type_name(name, name);
     } else {
-        operator.wait_for_preview("fresh");
         operator.confirm();
     }
-    let screen = operator.terminal.screen();
-    let title = screen.split_once("┏ ").and_then(|(_, rest)| rest.split_once(" ━")).unwrap().0;
     let verdict = operator.verdict(title, TIMEOUT * 3);
     if label.starts_with("connect") {
         operator.press("\x1b", "the copies", |screen| screen.contains("copies of fresh"));

@@ -175,8 +175,8 @@ impl Operator {
         panic!("the preview is refreshed all the time:\n{}", self.terminal.screen());
     }
 
-    /// Waits for the end of the action with this title.
-    pub fn verdict(&self, title: &str, limit: Duration) -> Verdict {
+    /// Waits for the end of the action with this title, and opens its result unless trouble has done so.
+    pub fn verdict(&mut self, title: &str, limit: Duration) -> Verdict {
         let prefix = format!("{title}: ");
         let line = |screen: &str| {
             let mut signed = dialog(screen).filter(|line| line.starts_with(['●', '▲', '✗', '○']));
@@ -184,13 +184,21 @@ impl Operator {
                 .find(|line| line[line.chars().next().unwrap().len_utf8()..].trim_start().starts_with(&prefix))
                 .map(str::to_owned)
         };
-        self.terminal.wait(&format!("the verdict of {title}"), limit, |screen| {
+        let is_open = |screen: &str| {
             let running = ["; timeout in ", "Esc hides this box"]
                 .iter()
                 .any(|word| dialog(screen).any(|line| line.contains(word)));
             let undo = ["Undo:", "No undo:"].iter().any(|heading| screen.contains(heading));
             line(screen).is_some() && undo && !running && footer(screen).contains("Esc back")
+        };
+        let is_closed = Cell::new(false);
+        self.terminal.wait(&format!("the verdict of {title}"), limit, |screen| {
+            is_closed.set(has_good_result(screen));
+            is_closed.get() || is_open(screen)
         });
+        if is_closed.get() {
+            self.press("a", &format!("the result of {title}"), is_open);
+        }
         let page = self.terminal.screen();
         Verdict { first: line(&page).unwrap(), page }
     }
@@ -232,6 +240,19 @@ impl Operator {
 /// The lines of the dialog: only it has a thick frame.
 fn dialog(screen: &str) -> impl Iterator<Item = &str> {
     screen.lines().filter_map(|line| line.split('┃').nth(1)).map(str::trim)
+}
+
+/// Whether the rows above the footer have an action that has ended well.
+pub fn has_good_result(screen: &str) -> bool {
+    let rows: Vec<&str> = screen.trim_end().lines().rev().skip(1).take(2).collect();
+    let starts_well = |row: &str| row.trim_start_matches(['╰', '┗', '│', '┃', ' ']).starts_with("● ");
+    // A pane's row above them can begin with the same sign.
+    match rows[..] {
+        [last, above] if last.contains("(a: details)") => {
+            starts_well(last) || (last.chars().skip(1).take(2).all(|sign| sign == ' ') && starts_well(above))
+        }
+        _ => false,
+    }
 }
 
 /// The keys at the bottom. They are drawn last: once they are correct, the rest of the screen is up to date.

@@ -135,11 +135,10 @@ async fn an_old_success_leaves_the_screen_with_the_next_outage() {
     let mut session = checked("two-nodes").await;
     type_command(&mut session, "resource restart web");
     session.confirm("the restart").await;
-    session.press(&[Key::Esc]);
-    let is_done = |app: &App| app.action_status().is_some_and(|status| status.description.starts_with("done"));
+    let is_done = |app: &App| app.action_rows(80).first().is_some_and(|row| row.text().starts_with("● restarted web"));
     session.until("its result", Duration::from_mins(1), is_done).await;
     session.pass(Duration::from_secs(5)).await;
     assert!(is_done(&session.app));
     session.demo.inject('k').unwrap();
-    session.until("no result", Duration::from_secs(10), |app| app.action_status().is_none()).await;
+    session.until("no result", Duration::from_secs(10), |app| app.action_rows(80).is_empty()).await;
 }

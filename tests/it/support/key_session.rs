@@ -343,6 +343,14 @@ impl Session {
         let minutes = Duration::from_mins(5);
         let over = |app: &App| is_page_stable(app) && matches!(stage(app), Some(Stage::Over { .. }));
         self.until(&format!("the verdict of {what}"), minutes, over).await;
+        self.open_action();
+    }
+
+    /// Opens the page of the action, if it has only its rows.
+    pub(crate) fn open_action(&mut self) {
+        if !self.app.action_rows(80).is_empty() {
+            self.press(&[Key::Char('a')]);
+        }
     }
 
     /// Confirms the previewed action, again after each refresh of the preview.

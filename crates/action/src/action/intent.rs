@@ -1,8 +1,12 @@
 //! What the operator wants to do.
 
+mod wording;
+
 use crate::edit::prepare::{EditIntent, PreparedEdit};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
-use crate::situation::operands::{ActionTarget, DrbdTask, FenceAction, ResyncAtStop, StackTask, Switch, list};
+use crate::situation::operands::{ActionTarget, DrbdTask, FenceAction, StackTask, Switch};
+
+pub use wording::Tense;
 
 /// What the operator wants to do.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -134,50 +138,6 @@ impl Intent {
 
     pub fn stops_cluster(&self) -> bool {
         matches!(self, Self::Stack(StackTask::StopAll(_)))
-    }
-
-    /// The action as an imperative phrase: `move web to ha-node-2`.
-    pub fn title(&self) -> String {
-        match self {
-            Self::Move { resource, to, keep } => {
-                format!("move {resource} to {to}{}", if *keep { " and keep the constraint" } else { "" })
-            }
-            Self::Standby(nodes, Switch::On) => format!("standby {}", list(nodes)),
-            Self::Standby(nodes, Switch::Off) => format!("end standby of {}", list(nodes)),
-            Self::Fence(node, FenceAction::Confirm) => format!("confirm that {node} is powered off"),
-            Self::Fence(node, FenceAction::On) => format!("power on {node}"),
-            Self::Fence(node, action) => format!("fence {node} ({})", action.word()),
-            Self::Maintenance(targets, Switch::On) => format!("start maintenance of {}", list(targets)),
-            Self::Maintenance(targets, Switch::Off) => format!("end maintenance of {}", list(targets)),
-            Self::Cleanup(targets) => format!("clean up failures of {}", list(targets)),
-            Self::Refresh(targets) => format!("refresh {targets}"),
-            Self::Start(resource) => format!("start {resource}"),
-            Self::Stop(resource) => format!("stop {resource}"),
-            Self::Restart(resource) => format!("restart {resource}"),
-            Self::Demote(resource) => format!("demote {resource}"),
-            Self::PutBack { resource, role: None } => format!("remove target-role of {resource}"),
-            Self::PutBack { resource, role: Some(role) } => {
-                format!("set target-role of {resource} back to {role}")
-            }
-            Self::Manage(resource, Switch::On) => format!("manage {resource}"),
-            Self::Manage(resource, Switch::Off) => format!("unmanage {resource}"),
-            Self::Ban { resource, node, promoted_only: true } => {
-                format!("ban {resource} (Promoted) from {node}")
-            }
-            Self::Ban { resource, node, promoted_only: false } => format!("ban {resource} from {node}"),
-            Self::Vacate { node, services } => format!("move {} off {node}", list(services)),
-            Self::Clear(ids) if ids.is_empty() => "remove left-over constraints".to_owned(),
-            Self::Clear(ids) => format!("remove constraint {}", list(ids)),
-            Self::Drbd { resource, node, task } => format!("drbd {} {resource} on {node}", task.word()),
-            Self::Resolve { resource, keep, .. } => format!("end the split brain of {resource}, keep {keep}"),
-            Self::Stack(StackTask::StopAll(ResyncAtStop::Await)) => "stop the whole cluster".to_owned(),
-            Self::Stack(StackTask::StopAll(ResyncAtStop::Interrupt)) => "stop the whole cluster at once".to_owned(),
-            Self::Stack(StackTask::Stop(node)) => format!("stop the cluster stack on {node}"),
-            Self::Stack(StackTask::Start(nodes)) if nodes.is_empty() => "start the whole cluster".to_owned(),
-            Self::Stack(StackTask::Start(nodes)) => format!("start the cluster stack on {}", list(nodes)),
-            Self::Stack(StackTask::Survive(node)) => format!("run the cluster on {node} alone"),
-            Self::Edit(edit) => edit.title.clone(),
-        }
     }
 
     /// The nodes that lose all their resources.

@@ -115,7 +115,7 @@ impl App {
     /// Gives a command its usual meaning. The match names each command, so that a new one needs an arm.
     fn run_global(&mut self, command: Command) {
         use Command::{
-            Cancel, ChooseRun, ClearField, Collect, Complete, Differences, Files, FindField, KeepConstraint, NextNode,
+            ChooseRun, ClearField, Collect, Complete, Differences, Files, FindField, KeepConstraint, NextNode,
             NextPeriod, NextTool, Pick, PreviousNode, PreviousTool, QuitAtOnce, Refresh, SaveJson, SaveMarkdown,
             SaveText, Skip, Toggle,
         };
@@ -175,10 +175,8 @@ impl App {
             | Command::Ban
             | Command::Unmove
             | Command::Drbd => self.start_action(command),
-            Command::Action => {
-                self.session.actions.shows_commands = true;
-                screen.open(Overlay::Action { scroll: 0 });
-            }
+            Command::Action => self.show_action(),
+            Command::Cancel => self.request_stop(Act::CancelAction),
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
             Command::StageDetails => self.has_stage_details = !self.has_stage_details,
@@ -212,8 +210,8 @@ impl App {
                 self.run_config_command(command);
             }
             // The commands of single pages.
-            QuitAtOnce | Refresh | Cancel | Skip | NextNode | PreviousNode | NextTool | PreviousTool | Differences
-            | Files | NextPeriod | SaveMarkdown | SaveText | SaveJson | Toggle | ChooseRun | KeepConstraint | Pick
+            QuitAtOnce | Refresh | Skip | NextNode | PreviousNode | NextTool | PreviousTool | Differences | Files
+            | NextPeriod | SaveMarkdown | SaveText | SaveJson | Toggle | ChooseRun | KeepConstraint | Pick
             | Complete | Collect | FindField | ClearField => {}
         }
     }
@@ -270,6 +268,7 @@ impl App {
             offers = self.offers_for_any_target(command);
         }
         match offers.as_slice() {
+            [] if command == Command::Unmove => self.undo_last_action(),
             [] => self.session.context.notify(format!("not possible here: {}", self.why_no_offer(command))),
             // An action on the whole cluster always needs a choice, even if it is the only one.
             [only] if !lacks_target && !only.intent.is_about_the_whole_cluster() => {
@@ -336,13 +335,13 @@ impl App {
         }
         match Command::of_key(key) {
             Some(Command::Cleanup) => self.clean_up_instead(),
-            Some(command @ (Command::Help | Command::LogIn)) => self.run(command),
+            Some(command @ (Command::Help | Command::LogIn | Command::Palette)) => self.run(command),
             Some(command) => self.step(command),
             None => {}
         }
     }
 
-    /// The fix on the page of an action can name the key of the cleanup. The cleanup replaces that action.
+    /// The cleanup of what has failed replaces an action that does not run.
     fn clean_up_instead(&mut self) {
         let offers = self.cleanups_of_failures();
         let is_running = self.session.actions.current().is_some_and(|current| current.stage.is_running());
@@ -361,9 +360,11 @@ impl App {
     }
 
     fn back(&mut self) {
+        if self.screen.overlays.pop().is_some() || self.dismiss_result() {
+            return;
+        }
         let screen = &mut self.screen;
-        if screen.overlays.pop().is_some() {
-        } else if !screen.filter.is_empty() {
+        if !screen.filter.is_empty() {
             screen.filter.clear();
         } else if !screen.marked.is_empty() {
             screen.marked.clear();

@@ -85,6 +85,8 @@ pub struct App {
     past: history::HistoryBrowser,
     /// Whether the first service is still to be selected.
     awaits_service: bool,
+    /// Whether an action was confirmed here, and its end is still to be followed.
+    awaits_result: bool,
     /// The pasted lines before the one in the palette.
     held_lines: String,
     guard: acts::MonitorGuard,
@@ -115,6 +117,7 @@ impl App {
             config: configure::ConfigScreen::default(),
             past: history::HistoryBrowser::default(),
             awaits_service: false,
+            awaits_result: false,
             held_lines: String::new(),
             guard: acts::MonitorGuard::new(1),
         }

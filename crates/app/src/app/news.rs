@@ -33,6 +33,7 @@ impl App {
         for news in core::mem::take(&mut self.session.context.news) {
             self.show_news(news);
         }
+        self.open_on_trouble();
         self.state_wishes();
     }
 

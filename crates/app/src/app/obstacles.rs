@@ -42,6 +42,9 @@ impl App {
             _ if self.session.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
             Command::Faults if !self.has_faults() => "only `hatui demo` and `hatui drill --stage` can break things",
             Command::Action if self.session.actions.current().is_none() => "no action running",
+            Command::Cancel if self.session.is_drilling() => "this is a drill: cancel it on its page (V)",
+            Command::Cancel if self.session.is_patching() => "this is a rolling maintenance: stop it on its page (R)",
+            Command::Cancel if !self.can_cancel() => "nothing to cancel now",
             Command::Apply if self.session.collected_edits().is_empty() => {
                 "no collected changes: Ctrl-S in a form collects one"
             }
@@ -70,7 +73,6 @@ impl App {
             Command::Drbd => "select a DRBD resource (3)",
             Command::Fence | Command::Standby => "select a node (1)",
             Command::Promote => "select a promotable clone (2)",
-            Command::Unmove => "no constraint to clear: a move removes its own; undo is Z",
             _ => "select a resource (2)",
         }
     }

@@ -6,6 +6,7 @@ mod confirmation;
 mod operations;
 mod preview;
 mod result;
+mod rows;
 mod sections;
 
 use self::operations::put_commands;
@@ -13,8 +14,9 @@ use self::preview::PreviewPage;
 use self::sections::remark;
 use super::action_edit::{put_differences, put_need};
 use crate::action::Execution;
-use crate::model::Cluster;
+use crate::action::intent::Tense;
 use crate::model::units::format_seconds;
+use crate::model::{Cluster, Resync};
 use crate::session::Session;
 use crate::session::actions::Stage;
 use crate::situation::remark::Refusal;
@@ -26,6 +28,7 @@ pub(crate) use operations::{clear_preview, moves};
 pub use preview::short_preview_lines;
 pub use result::result_lines;
 pub(crate) use result::{exact_span, timeline, took};
+pub(crate) use rows::{has_ended_well, rows};
 
 /// A key of the page, with its label.
 type ActionKey = (&'static str, &'static str);
@@ -73,7 +76,8 @@ pub fn page(session: &Session, width: usize, layout: CommandLayout, is_in_rollin
             (plan.title.clone(), keys)
         }
         Stage::Running { execution, .. } => {
-            (execution.plan().title.clone(), running(session, execution, current.is_unfolded, &mut page))
+            let title = execution.plan().intent.phrase(Tense::Progress);
+            (title, running(session, execution, current.is_unfolded, &mut page))
         }
         Stage::Over { plan, .. } => {
             if is_in_rolling {
@@ -114,9 +118,7 @@ fn running(session: &Session, execution: &Execution, is_unfolded: bool, page: &m
     }
     page.put(Line::of(Tone::Accent, format!("Step {step} of {total}: {}", progress.description)).and(Tone::Dim, times));
     for resync in &resyncs {
-        let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {done}"));
-        let left = resync.eta_s.map_or_default(|left| format!(", {} left", format_seconds(left)));
-        page.note(&format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" }));
+        page.note(&resync_text(resync));
     }
     if let Some(commands) = execution.by_hand(session.situation()) {
         page.put(Line::of(Tone::Warn, commands));
@@ -137,4 +139,11 @@ fn running(session: &Session, execution: &Execution, is_unfolded: bool, page: &m
     }
     let keys: ActionKeys = &[("x", "cancel"), ("S", "stage"), COMMANDS, COPY];
     if progress.cancel_leaves.is_some() { keys } else { &keys[1..] }
+}
+
+/// `resync at 40 %, 12 s left`.
+fn resync_text(resync: &Resync) -> String {
+    let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {done}"));
+    let left = resync.eta_s.map_or_default(|left| format!(", {} left", format_seconds(left)));
+    format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" })
 }

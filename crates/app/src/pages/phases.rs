@@ -1,10 +1,13 @@
 //! A failover as a bar: each part is a phase, and is as long as that.
 
+use core::time::Duration;
+
 use super::action::exact_span;
 use crate::action::PhaseLength;
 use crate::text::{Line, PageBuilder, Tone};
 
 const MAX_BAR_WIDTH: usize = 60;
+const MAX_LEGEND_WIDTH: usize = 80;
 
 /// Neighbours differ in their sign, for screens without colours.
 const SIGNS: [&str; 2] = ["█", "▓"];
@@ -32,53 +35,81 @@ pub fn lines(phases: &[PhaseLength], width: usize) -> Vec<Line> {
     page.into_lines()
 }
 
-/// Puts the bar and its legend.
+/// The length of an outage.
+pub(crate) fn total(phases: &[PhaseLength]) -> Duration {
+    phases.iter().map(|phase| phase.length).sum()
+}
+
+/// Puts the only bar of a page, and its legend.
 pub(crate) fn put(page: &mut PageBuilder, indent: usize, phases: &[PhaseLength]) {
-    let total: u128 = phases.iter().map(|phase| phase.length.as_millis()).sum();
-    if total == 0 {
+    put_to_scale(page, indent, phases, total(phases));
+}
+
+/// Puts one of several bars that share a scale, and its legend. `longest` fills the width.
+pub(crate) fn put_to_scale(page: &mut PageBuilder, indent: usize, phases: &[PhaseLength], longest: Duration) {
+    if total(phases).as_millis() == 0 {
         return;
     }
-    let room = page.width().saturating_sub(indent);
-    // Each phase gets one column, and the others are shared out by time.
-    let shared = room.min(MAX_BAR_WIDTH).saturating_sub(phases.len()) as u128;
-
+    let room = page.width().saturating_sub(indent).min(MAX_BAR_WIDTH);
     let margin = || Line::plain(" ".repeat(indent));
-    let (mut bar, mut legend) = (margin(), vec![margin()]);
-    let (mut end, mut passed) = (0, 0);
-    for (phase, sign) in phases.iter().zip(SIGNS.into_iter().cycle()) {
-        let tone = tone(phase.name);
-        passed += phase.length.as_millis();
-        let start = core::mem::replace(&mut end, usize::try_from(shared * passed / total).unwrap_or(0));
-        bar = bar.and(tone, sign.repeat(1 + end - start));
+    page.verbatim(margin().joined(bar(phases, room, longest.max(total(phases)))));
 
-        let item = Line::of(tone, sign).and(Tone::Dim, format!(" {}  ", text(phase)));
+    // Signs of the bar would make the legend look like a second bar.
+    let mut legend = vec![margin()];
+    for (at, phase) in phases.iter().enumerate() {
+        let arrow = Line::of(Tone::Dim, if at == 0 { "" } else { "→ " });
+        let item = arrow.and(tone(phase.name), phase.name).and(Tone::Dim, format!(" {}", exact_span(phase.length)));
         match legend.last_mut() {
-            Some(line) if line.columns() + item.columns() <= page.width().min(indent + MAX_BAR_WIDTH + 16) + 2 => {
-                line.0.extend(item.0);
+            Some(line) if at == 0 => line.0.extend(item.0),
+            Some(line) if line.columns() + item.columns() < page.width().min(indent + MAX_LEGEND_WIDTH) => {
+                line.0.extend(Line::plain(" ").joined(item).0);
             }
             _ => legend.push(margin().joined(item)),
         }
     }
-    for mut line in [bar].into_iter().chain(legend) {
-        if let Some((_, text)) = line.0.last_mut() {
-            text.truncate(text.trim_end().len());
-        }
+    for line in legend {
         page.verbatim(line);
     }
 }
 
+/// Each phase ends in the column of its time, so one that is shorter than a column can be in the legend alone.
+fn bar(phases: &[PhaseLength], room: usize, longest: Duration) -> Line {
+    let longest = longest.as_millis();
+    let mut bar = Line::default();
+    let (mut start, mut passed) = (0, 0);
+    for (at, phase) in phases.iter().enumerate() {
+        passed += phase.length.as_millis();
+        let end = usize::try_from((room as u128 * passed + longest / 2) / longest).unwrap_or(room);
+        // The shortest outage still has a bar.
+        let end = end.max(usize::from(at + 1 == phases.len()));
+        if end > start {
+            let sign = SIGNS[bar.0.len() % SIGNS.len()];
+            bar = bar.and(tone(phase.name), sign.repeat(end - start));
+        }
+        start = end;
+    }
+    bar
+}
+
 #[cfg(test)]
 mod tests {
-    use core::time::Duration;
-
     use super::*;
 
     #[test]
-    fn parts_are_as_long_as_their_times_and_none_vanishes() {
+    fn parts_are_as_long_as_their_times_and_the_legend_has_all() {
         let phases = [("fencing", 5000), ("taking over", 100), ("starting", 5000)];
         let phases = phases.map(|(name, ms)| PhaseLength { name, length: Duration::from_millis(ms) });
         let lines: Vec<String> = lines(&phases, 23).iter().map(Line::text).collect();
-        assert_eq!(lines, ["██████████▓▓███████████", "█ fencing 5.0 s", "▓ taking over 0.1 s", "█ starting 5.0 s"]);
+        assert_eq!(lines, ["███████████▓███████████", "fencing 5.0 s", "→ taking over 0.1 s", "→ starting 5.0 s"]);
+    }
+
+    #[test]
+    fn bars_of_one_page_share_their_scale() {
+        let columns = |ms| {
+            let phases = [PhaseLength { name: "starting", length: Duration::from_millis(ms) }];
+            bar(&phases, 60, Duration::from_millis(13_300)).columns()
+        };
+        assert_eq!([13_300, 5500, 10].map(columns), [60, 25, 1]);
     }
 
     #[test]

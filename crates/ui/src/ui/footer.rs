@@ -1,4 +1,4 @@
-//! The lines at the bottom: hidden panes, filter, pause and running action, and the keys, which can be clicked.
+//! The lines at the bottom: hidden panes, filter, pause and an action that has not begun, and the keys, which can be clicked.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -144,7 +144,6 @@ fn strip_areas(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
 /// The status line of an action whose page is closed.
 fn action_line(status: &StatusLine, room: u16, scene: &Scene<'_>) -> Line {
     let sign = match status.tone {
-        Tone::Good => symbols::GOOD,
         Tone::Warn => symbols::WARN,
         _ => symbols::MARK,
     };

@@ -2,6 +2,7 @@
 //!
 //! Whatever takes a click records its region as it is drawn (`hits.rs`), so the mouse needs no layout of its own.
 
+mod action_rows;
 mod coloured_text;
 mod details_preview;
 mod facts;

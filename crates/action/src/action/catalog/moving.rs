@@ -319,7 +319,7 @@ pub(super) fn ban(
     draft.wait(
         format!("until {root} {verb} on {node}"),
         vec![added, off.clone()],
-        format!("constraint {id} stays; press u to remove it"),
+        format!("constraint {id} stays until you remove it"),
     );
     draft.expected.push(off);
     draft.request = draft.preview_request();

@@ -1,5 +1,6 @@
 //! The downtime of services, for the header.
 
+use crate::action::intent::Tense;
 use crate::app::App;
 use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::down_title::{DownState, DownTitle};
@@ -48,7 +49,7 @@ impl App {
         Some(format!("{} {word} {downtime}: {cause}", list(services)))
     }
 
-    /// The service that is down because of the running action: `web down 0.4 s: move web to ha-node-2`. `None`: none is, or
+    /// The service that is down because of the running action: `web down 0.4 s: moving web to ha-node-2`. `None`: none is, or
     /// there is a critical problem that the preview did not show.
     pub fn planned_downtime(&self) -> Option<String> {
         let Stage::Running { execution, preview } = &self.session.actions.current.as_ref()?.stage else { return None };
@@ -66,7 +67,7 @@ impl App {
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| finding.rule.is_stop())
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
-        let title = &execution.plan().title;
+        let title = execution.plan().intent.phrase(Tense::Progress);
         (planned && self.paused.is_none()).then(|| match self.session.running_figure(now) {
             Some(figure) => format!("{} down {}: {title}", figure.service, figure.length),
             None => format!("{}: {title}", self.session.service_name(id)),

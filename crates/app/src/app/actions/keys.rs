@@ -47,11 +47,10 @@ impl App {
         self.run_confirmed();
     }
 
-    pub(in crate::app) fn run_confirmed(&mut self) {
-        self.session.actions.confirm(&mut self.session.context);
-        // An action that was started on the stage runs there.
-        if let [.., Overlay::Stage, Overlay::Action { .. }] = self.screen.overlays.as_slice() {
-            self.screen.overlays.pop();
+    /// Previews the undo of the action that has ended. Without one, lists the changes that can be undone.
+    pub(in crate::app) fn undo_last_action(&mut self) {
+        if !self.session.actions.undo_ended(&mut self.session.context) {
+            self.open_changes();
         }
     }
 }
@@ -80,6 +79,10 @@ impl Actions {
                 *scroll = 0;
             }
             return true;
+        }
+        // A fix on this page is a command of the palette. A name has a colon only after its first letter.
+        if Command::of_key(key) == Some(Command::Palette) && current.typed.text().is_empty() {
+            return false;
         }
         match &current.stage {
             Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, command) {
@@ -116,7 +119,6 @@ impl Actions {
                 Some(Command::Quit) if self.quit_state != QuitState::No => guard.request(Act::Quit, ActKind::Stop),
                 Some(Command::Back | Command::Quit) => {
                     screen.overlays.pop();
-                    context.notify("action still running (press a)");
                 }
                 Some(Command::Stage) if self.shows_commands => {
                     self.shows_commands = false;
@@ -136,17 +138,23 @@ impl Actions {
             }
             stage => match (command, stage) {
                 (Some(Command::Back | Command::Open), _) => self.drop_current(screen),
-                (Some(Command::Undo), Stage::Over { plan, .. }) if plan.intent.is_edit() => {
-                    self.undo_ended_edit(context);
-                }
-                (Some(Command::Undo), Stage::Over { plan, .. }) => {
-                    if let Undo::By(intent) = plan.undo.clone() {
-                        self.start(&intent, context);
-                    }
+                (Some(Command::Undo), Stage::Over { .. }) => {
+                    self.undo_ended(context);
                 }
                 _ => return false,
             },
         }
+        true
+    }
+
+    /// Previews the undo of the current action; `false`: it has not ended, or has no undo.
+    fn undo_ended(&mut self, context: &mut SessionContext) -> bool {
+        let Some(CurrentAction { stage: Stage::Over { plan, .. }, .. }) = &self.current else { return false };
+        if plan.intent.is_edit() {
+            return self.undo_ended_edit(context);
+        }
+        let Undo::By(intent) = plan.undo.clone() else { return false };
+        self.start(&intent, context);
         true
     }
 
@@ -164,7 +172,7 @@ impl Actions {
             (Stage::Running { .. }, _) | (_, Some(Command::CommandLog)) | (Stage::Over { .. }, Some(Command::Undo)) => {
                 false
             }
-            // The status line shows the result.
+            // The rows above the footer show the result.
             (Stage::Over { .. }, Some(Command::Back)) => screen.overlays.pop().is_some(),
             // Typing a name continues.
             _ if is_letter && key_page(stage) == KeyPage::PreviewWithName => false,
@@ -193,7 +201,7 @@ impl Actions {
         context.notify("cancelled: nothing was run");
     }
 
-    fn drop_current(&mut self, screen: &mut Screen) {
+    pub(super) fn drop_current(&mut self, screen: &mut Screen) {
         screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Action { .. }));
         self.current = None;
         self.edits.drop_current();

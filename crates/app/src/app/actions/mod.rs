@@ -4,6 +4,7 @@ mod clipboard;
 mod headline;
 mod keys;
 mod offers;
+mod rows;
 mod stack_offers;
 mod status_line;
 mod target;

@@ -1,6 +1,5 @@
-//! The status line of an action while its page is closed.
+//! The status line of an action that has not begun, while its page is closed.
 
-use crate::action::Outcome;
 use crate::app::App;
 use crate::session::actions::Stage;
 use crate::text::Tone;
@@ -13,9 +12,9 @@ pub struct StatusLine {
     pub tone: Tone,
     /// Its title.
     pub title: String,
-    /// Its progress or result.
+    /// What it waits for.
     pub description: String,
-    /// When it started; `None`: not running.
+    /// When its preview started; `None`: none is running.
     pub since: Option<Stamp>,
 }
 
@@ -31,32 +30,12 @@ impl App {
         matches!(stage, Some(Stage::Running { execution, .. }) if execution.progress(self.session.context.now).cancel_leaves.is_some())
     }
 
-    fn has_outage_since_verdict(&self) -> bool {
-        let finished_at = self.session.actions.finished_at;
-        self.session.actions().stopwatch().latest().is_some_and(|outage| outage.began > finished_at)
-    }
-
-    /// The action whose page is closed; `None`: no action, or its page is open.
+    /// The action that has not begun; `None`: there is none, or its page is open.
     pub fn action_status(&self) -> Option<StatusLine> {
-        let current = self
-            .session
-            .actions
-            .current
-            .as_ref()
-            .filter(|_| !self.screen.shows_action() || self.is_action_on_stage())?;
+        let current = self.session.actions.current().filter(|_| !self.screen.shows_action())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
-            Stage::Running { execution, .. } => {
-                (Tone::Key, execution.progress(self.session.context.now).description, Some(execution.began()))
-            }
-            // An old success would read as the result of the new outage.
-            Stage::Over { verdict, .. } if verdict.outcome == Outcome::Done && self.has_outage_since_verdict() => {
-                return None;
-            }
-            Stage::Over { verdict, .. } => {
-                let tone = if verdict.outcome == Outcome::Done { Tone::Good } else { Tone::Warn };
-                (tone, verdict.headline(), None)
-            }
+            Stage::Running { .. } | Stage::Over { .. } => return None,
             Stage::Refused { refusal, .. } => {
                 let why = refusal.reasons.first().map_or("", |remark| remark.text.as_str());
                 let refused =

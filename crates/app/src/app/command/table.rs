@@ -24,11 +24,12 @@ pub const KEYS: &[PageKeys] = &[
             .footer("start/stop"),
         action(&[Char('r')], Restart, "restart-resource", "restart a resource").footer("restart"),
         action(&[Char('X')], Ban, "ban-resource", "ban a resource from a node").footer("ban"),
-        action(&[Char('u')], Unmove, "unmove", "clear the constraints of moves and bans").footer("clear constraint"),
+        action(&[Char('u')], Unmove, "unmove", "clear constraints of moves and bans; else undo").footer("clear constraint"),
         action(&[Char('d')], Drbd, "drbd", "DRBD: end a split brain, connect, verify, pause a resync …").footer("drbd"),
         view(&[Char('D')], Compare, "copies", "compare DRBD copies: generations, newest files")
             .footer("compare copies"),
-        action(&[Char('a')], Action, "action", "show the running action"),
+        action(&[Char('a')], Action, "action", "show the running action, or its result"),
+        action(&[Char('x')], Cancel, "cancel-action", "cancel the running action").footer("cancel"),
         view(&[Char('T')], Times, "times", "show how long failovers and actions took"),
         view(&[Char('W')], Matrix, "matrix", "what if: each node lost, each resource failed"),
         view(&[Char('b')], Reboots, "reboot", "show which nodes are safe to reboot"),
@@ -185,7 +186,7 @@ pub const KEYS: &[PageKeys] = &[
         key(&[Char('r')], Refresh, "read all clusters again"),
     ]),
 
-    // The page of an action, by its stage. Of the usual keys, it has only scrolling, copy, cleanup and help.
+    // The page of an action, by its stage. Of the usual keys, it has only scrolling, copy, cleanup, login, the palette and help.
     on(KeyPage::Preview, &[
         key(&[Tab, BackTab, Key::Left, Key::Right, Char('h'), Char('l')], Toggle, "choose between cancel and run"),
         key(&[Char('y')], ChooseRun, "run the action"),

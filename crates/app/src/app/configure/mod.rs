@@ -211,7 +211,8 @@ impl App {
         });
         if !is_current {
             let listing = ConfigListing::new(document, self.session.live(), self.session.now());
-            let follows_change = self.screen().shows_action() || !self.session.collected_edits().is_empty();
+            let has_action = self.screen().shows_action() || self.action_in_rows().is_some();
+            let follows_change = has_action || !self.session.collected_edits().is_empty();
             self.config.show(listing, follows_change);
             self.session.changed = true;
         }

@@ -92,6 +92,7 @@ impl App {
         let mut keys = [Command::Earlier, Command::Later].map(FooterKey::of).to_vec();
         keys.extend(self.paused_since().map(|_| FooterKey::page(Command::Pause, "resume")));
         keys.extend(self.session.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
+        keys.push(FooterKey::of(Command::Cancel));
         keys.extend(self.has_split_brain().then_some(FooterKey::page(Command::Compare, "end split brain")));
         keys.extend(cluster.has_finding(Rule::ClusterDown).then_some(START_STACK));
         let maintenance_mode = cluster.state().status.as_ref().and_then(|status| status.options.maintenance_mode);

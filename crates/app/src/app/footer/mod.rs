@@ -72,7 +72,7 @@ impl App {
         let is_busy = self.paused_since().is_some() || self.session.actions.is_running();
         match key.command {
             command if !self.has_command(command) || self.obstacle(command).is_some() => false,
-            Command::Action => true,
+            Command::Action | Command::Cancel => true,
             Command::Logs => self.log_target().is_some(),
             _ if is_action && is_busy => false,
             command => key.actions.is_none_or(|is_meant| self.can_plan(command, is_meant)),

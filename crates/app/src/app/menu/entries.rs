@@ -30,7 +30,7 @@ const OF_SELECTION: [Command; 17] = [
     Command::Mark,
 ];
 
-const OF_CLUSTER: [Command; 11] = [
+const OF_CLUSTER: [Command; 12] = [
     Command::LogIn,
     Command::Drill,
     Command::Patch,
@@ -41,6 +41,7 @@ const OF_CLUSTER: [Command; 11] = [
     Command::Faults,
     Command::Apply,
     Command::Action,
+    Command::Cancel,
     Command::LeftOver,
 ];
 

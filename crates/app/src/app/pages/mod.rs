@@ -85,7 +85,7 @@ pub fn action_to_copy(app: &App, width: usize) -> Page {
 }
 
 /// Whether a rolling maintenance waits behind this page.
-fn is_part_of_rolling(app: &App) -> bool {
+pub(super) fn is_part_of_rolling(app: &App) -> bool {
     matches!(app.screen().overlays.as_slice(), [.., Overlay::Rolling { .. }, Overlay::Action { .. }])
         && app.rolling().is_some_and(|rolling| !rolling.is_over())
 }

@@ -19,13 +19,17 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         page.blank();
     }
     let incidents: Vec<_> = app.session.recorded_times().collect();
+    let figures = app.times().filter_map(|past| app.session.figure_of_record(past));
+    let totals = figures.map(|figure| phases::total(&figure.phases));
+    let longest =
+        totals.chain(incidents.iter().map(|incident| phases::total(&incident.phases))).max().unwrap_or_default();
     for past in app.times() {
         let at = Stamp::from_micros(past.at);
         let start = Line::of(Tone::Dim, format!("{} {}  ", date(at, context.utc_offset_s), context.time(at)));
         if let Some(incident) = incidents.iter().find(|incident| incident.time == *past) {
             page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, &incident.effect));
             page.note("from the nodes' records");
-            phases::put(&mut page, 2, &incident.phases);
+            phases::put_to_scale(&mut page, 2, &incident.phases, longest);
             page.blank();
             continue;
         }
@@ -47,7 +51,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
             line = line.and(Tone::Accent, format!("{service} down {length}"));
         }
         page.hanging(start, line);
-        phases::put(&mut page, 2, &figure.map_or_default(|figure| figure.phases));
+        phases::put_to_scale(&mut page, 2, &figure.map_or_default(|figure| figure.phases), longest);
         page.blank();
     }
     if app.times().next().is_none() && app.session.actions().stopwatch().running().is_none() {

@@ -108,6 +108,7 @@ impl App {
         }
         let all = [
             (Command::Failover, "move", can_fail_over),
+            (Command::Cancel, "cancel", self.obstacle(Command::Cancel).is_none()),
             (Command::Faults, "break", self.has_faults()),
             (Command::Action, "action and its commands", self.session.actions().current().is_some()),
             (Command::Times, "times", self.recovery().is_some()),

@@ -121,15 +121,30 @@ fn verdict_line(
     outage: Option<&OutageTimeline>,
     session: &Session,
 ) -> Line {
-    let (tone, sign) = match verdict.outcome {
+    let (tone, sign) = outcome_sign(&verdict.outcome);
+    let outcome = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
+    outcome.joined(durations(current, plan, verdict, outage, session))
+}
+
+pub(super) fn outcome_sign(outcome: &Outcome) -> (Tone, &'static str) {
+    match outcome {
         Outcome::Done => (Tone::Good, "●"),
         Outcome::DoneWithWarnings => (Tone::Warn, "▲"),
         Outcome::Cancelled => (Tone::Dim, "○"),
         Outcome::NotDone | Outcome::Unknown | Outcome::Moved(_) => (Tone::Bad, "✗"),
-    };
+    }
+}
+
+/// What follows the outcome: how long the action took, and what it has cost.
+pub(super) fn durations(
+    current: &CurrentAction,
+    plan: &ActionPlan,
+    verdict: &ActionVerdict,
+    outage: Option<&OutageTimeline>,
+    session: &Session,
+) -> Line {
     let is_done = matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings);
-    let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
-    line = line.and(Tone::Plain, format!(" {}", took(is_done, &span(verdict.took))));
+    let mut line = Line::plain(format!(" {}", took(is_done, &span(verdict.took))));
     let figure = outage.and_then(|outage| session.figure_of(outage, session.now()));
     if let Some(OutageFigure { service, length, is_running, .. }) = &figure {
         line = if *is_running {
@@ -159,7 +174,7 @@ fn put_notes(page: &mut PageBuilder, verdict: &ActionVerdict) {
 }
 
 /// The timeline of an ended action. The stopwatch may have more data than at the time of the verdict.
-fn outage_now<'a>(
+pub(super) fn outage_now<'a>(
     session: &'a Session,
     plan: &ActionPlan,
     recorded: Option<&'a OutageTimeline>,

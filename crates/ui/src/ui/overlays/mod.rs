@@ -13,6 +13,7 @@ pub(super) mod too_small;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use super::action_rows;
 use super::layout::Regions;
 use super::scene::Scene;
 use crate::app::command::{Command, KeyLabel, KeyPage};
@@ -27,10 +28,15 @@ fn top_page(scene: &Scene<'_>) -> Option<usize> {
     scene.app.screen().overlays.iter().rposition(|overlay| overlay.is_page() || is_stage(overlay))
 }
 
+/// Whether the page on top is the stage.
+pub(super) fn shows_stage(scene: &Scene<'_>) -> bool {
+    let top = top_page(scene).and_then(|index| scene.app.screen().overlays.get(index));
+    matches!(top, Some(Overlay::Stage | Overlay::Action { .. }))
+}
+
 /// Whether the stage is shown without the operator's header and words.
 pub(super) fn is_for_audience(scene: &Scene<'_>) -> bool {
-    let top = top_page(scene).and_then(|index| scene.app.screen().overlays.get(index));
-    matches!(top, Some(Overlay::Stage | Overlay::Action { .. })) && !scene.app.has_stage_details()
+    shows_stage(scene) && !scene.app.has_stage_details()
 }
 
 /// Whether the overview is hidden.
@@ -42,7 +48,12 @@ pub(super) fn hides_overview(scene: &Scene<'_>) -> bool {
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) -> Option<Position> {
     let mut cursor = None;
     let mut keys = None;
-    for overlay in scene.app.screen().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
+    let page = top_page(scene);
+    // The rows of an action lie above the overview or the page, and below each box.
+    if page.is_none() {
+        action_rows::draw(buffer, regions, scene);
+    }
+    for (index, overlay) in scene.app.screen().overlays.iter().enumerate().skip(page.unwrap_or(0)) {
         if matches!(overlay, Overlay::Action { .. }) && !scene.app.is_action_on_stage() {
             dialog::recede(buffer, regions.body, scene);
             (keys, cursor) = (Some(page::draw_dialog(buffer, regions.body, overlay, scene)), None);
@@ -93,6 +104,9 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
                 None
             }
         };
+        if page == Some(index) {
+            action_rows::draw(buffer, regions, scene);
+        }
     }
     if let Some(mut keys) = keys.filter(|_| scene.app.screen().notice.is_none()) {
         if scene.app.can_navigate() {

@@ -74,11 +74,11 @@ impl Actions {
         }
     }
 
-    /// Begins the undo of the change whose verdict is shown.
-    pub(crate) fn undo_ended_edit(&mut self, context: &mut SessionContext) {
-        if let Some(record) = self.edits.undoable() {
-            self.start_edit(EditRequest::undo_of(record), Vec::new(), context);
-        }
+    /// Begins the undo of the change whose verdict is shown; `false`: it has none.
+    pub(crate) fn undo_ended_edit(&mut self, context: &mut SessionContext) -> bool {
+        let Some(record) = self.edits.undoable() else { return false };
+        self.start_edit(EditRequest::undo_of(record), Vec::new(), context);
+        true
     }
 
     pub(super) fn poll_edit(&mut self, context: &mut SessionContext) {
