@@ -237,6 +237,7 @@ pub enum CliCommand {
         dialect: SudoDialect,
     },
     /// Print a shell completion script.
+    #[command(alias = "completion")]
     Completions {
         /// Shell.
         shell: clap_complete::Shell,

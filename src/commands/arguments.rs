@@ -41,6 +41,10 @@ pub fn parse_command_line(typed: Vec<OsString>) -> Result<Cli, clap::Error> {
 impl Arguments {
     pub(super) fn new(mut typed: Vec<OsString>) -> Self {
         lower_command(&mut typed);
+        // The wizard has a scenario of its own in the demo.
+        if typed.get(1..).is_some_and(|words| words == ["provision", "--demo"]) {
+            typed.splice(1.., ["demo", "provision"].map(OsString::from));
+        }
         let help = HelpRequest::asked(&operand_text(&typed), &typed);
         // The user's own command follows `--`, and is not translated.
         let end = translate_sequence(&mut typed).then(|| typed.iter().position(|word| word == "--")).flatten();
@@ -108,7 +112,7 @@ impl Arguments {
         }
     }
 
-    /// Gives the error for a mistyped action, such as `hatui move web`, that action as its fix.
+    /// Gives the error for a mistyped action, such as `hatui start web`, that action as its fix.
     fn with_action_tip(&self, error: clap::Error) -> clap::Error {
         match error.get(ContextKind::InvalidSubcommand).and_then(|_| self.similar_action()) {
             Some(usage) => parser_error::with_fix(error, format!("hatui {usage}")),

@@ -33,7 +33,9 @@ pub(super) fn read_only(lab: &Lab) {
         let screen = operator.terminal.screen();
         let footer = footer(&screen);
         assert!(footer.contains("help"), "{screen}");
-        for word in ["move", "fence", "standby", "maintenance", "cleanup", "start/stop", "clear", "undo"] {
+        for word in
+            ["fail over", "promote", "fence", "standby", "maintenance", "cleanup", "start/stop", "clear", "undo"]
+        {
             assert!(!footer.contains(word), "{word} is in the footer:\n{screen}");
         }
         for key in ["f", "p", "F", "s", "m", "c", "t", "u", "d", "R", "U"] {

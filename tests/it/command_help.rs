@@ -107,3 +107,12 @@ pub(crate) fn pages() -> Vec<String> {
     calls.extend(VERBS.iter().map(|verb| format!("{} --help", verb.names[0])));
     calls.iter().map(|call| page(call)).collect()
 }
+
+#[test]
+fn provision_with_the_option_of_the_demo_is_the_demo_of_the_wizard() {
+    let parsed = |line: &str| {
+        let cli = hatui::commands::parse_command_line(line.split(' ').map(Into::into).collect()).unwrap();
+        format!("{:?}", cli.command)
+    };
+    assert_eq!(parsed("hatui provision --demo"), parsed("hatui demo provision"));
+}

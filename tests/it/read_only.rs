@@ -92,7 +92,7 @@ fn screen_hides_actions_and_shows_read_only() {
     let screen = render(&mut app);
     assert!(screen.contains("READ-ONLY"), "{screen}");
     let footer = screen.lines().last().expect("a footer");
-    for word in ["move", "fence", "standby", "cleanup", "clear"] {
+    for word in ["fail over", "promote", "fence", "standby", "cleanup", "clear"] {
         assert!(!footer.contains(word), "{footer}");
     }
     assert!(!render(&mut scene(HEALTHY)).contains("READ-ONLY"));

@@ -27,6 +27,14 @@ fn short_help_of_every_command_fits_one_screen() {
 }
 
 #[test]
+fn first_group_of_the_short_help_has_the_main_commands() {
+    let short = screen(&Home::new("first-group"), "-h");
+    let group = short.lines().skip_while(|line| !line.ends_with(':')).skip(1).take_while(|line| line.starts_with(' '));
+    let names: Vec<&str> = group.filter_map(|line| line.split_whitespace().next()).collect();
+    assert_eq!(names, ["demo", "connect", "failover", "promote", "fence"]);
+}
+
+#[test]
 fn every_verb_has_its_own_page_with_an_example() {
     let home = Home::new("verb-help");
     for verb in VERBS.iter() {

@@ -390,7 +390,7 @@ fn run_prints_the_warnings_before_the_first_step() {
 fn errors_of_the_parser_have_the_form_of_all_errors() {
     let home = Home::new("parser-errors");
     for (call, what, fix) in [
-        ("move|web", "unknown command `move`", "hatui resource move RESOURCE [NODE]"),
+        ("ban|web", "unknown command `ban`", "hatui resource ban RESOURCE [NODE]"),
         ("start|web", "unknown command `start`", "hatui resource start RESOURCE"),
         ("stats", "unknown command `stats`; did you mean status?", "hatui -h"),
         ("provision|start", "unknown command `start`", "hatui provision -h"),

@@ -36,7 +36,8 @@ pub(super) fn first_screen(root: &Command) -> String {
         UsageRow { label: "    --demo [SCENARIO]".to_owned(), description: "Use a simulated cluster".to_owned() };
     paragraphs([
         format!("{}\n{} {USAGE}", root.get_about().map_or_default(ToString::to_string), heading("Usage")),
-        commands(root, |task| task.common.to_vec()),
+        // Without empty lines between the tasks, all fit one screen.
+        commands(root, |task| task.common.to_vec()).replace("\n\n", "\n"),
         format!("{} {rare}", heading("More")),
         aligned(&[HelpList { title: "Options", rows: cluster_options(root).map(option_row).chain([demo]).collect() }]),
         "Examples: hatui COMMAND -h. All commands and options: hatui --help".to_owned(),
@@ -45,7 +46,7 @@ pub(super) fn first_screen(root: &Command) -> String {
 
 /// Replaces clap's list of the subcommands with all commands by task.
 pub(super) fn with_tasks(root: Command) -> Command {
-    let examples = ["hatui demo", "hatui connect root@ha-node-1", "hatui resource move web", "hatui resource move -h"];
+    let examples = ["hatui demo", "hatui connect root@ha-node-1", "hatui failover web", "hatui resource move -h"];
     let template = paragraphs([
         "{about}".to_owned(),
         format!("{} {USAGE}", heading("Usage")),

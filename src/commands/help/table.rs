@@ -36,6 +36,12 @@ const CONFIGURE: &str = "Change the configuration";
 
 pub const TASKS: &[CommandGroup] = &[
     CommandGroup {
+        title: "Start here",
+        common: &["demo", "connect", "failover", "promote", "fence"],
+        rare: &[],
+        aliases: &[],
+    },
+    CommandGroup {
         title: LOOK,
         common: &["status", "why", "what-if", "history", "logs", "config"],
         rare: &["events", "agents"],
@@ -43,9 +49,9 @@ pub const TASKS: &[CommandGroup] = &[
     },
     CommandGroup {
         title: OPERATE,
-        common: &["resource", "node", "cluster", "drbd", "stonith", "plan", "drill"],
-        rare: &["run"],
-        aliases: &["failover", "promote", "demote", "fence", "standby", "online", "rolling", "wait", "may-go"],
+        common: &["resource", "node", "cluster", "drbd", "plan", "drill"],
+        rare: &["stonith", "run"],
+        aliases: &["move", "demote", "standby", "online", "rolling", "wait", "may-go"],
     },
     CommandGroup {
         title: CONFIGURE,
@@ -55,7 +61,7 @@ pub const TASKS: &[CommandGroup] = &[
     },
     CommandGroup {
         title: "Set up",
-        common: &["demo", "connect", "provision", "check"],
+        common: &["provision", "check"],
         rare: &["metrics", "sudoers", "completions", "man"],
         aliases: &[],
     },

@@ -33,10 +33,15 @@ fn refusal(mut app: App, hint: &str) -> Option<String> {
         // The plan of an edit waits for the configuration, which no node sends here.
         return Some(format!("{refusal:?}")).filter(|text| !text.contains("reading the configuration"));
     }
+    if let Some(plan) = app.session.actions().current().and_then(|current| current.stage.plan())
+        && plan.refused()
+    {
+        return Some(format!("{:?}", plan.remarks));
+    }
     // The plan of a start waits for what the nodes have on their disks.
     if let Some(Overlay::Choose { offers, .. }) = app.screen().overlays.last()
         && Command::of_key(key) != Some(Command::Stack)
-        && offers.iter().all(|offer| plan(&offer.intent, app.session.situation()).is_err())
+        && offers.iter().all(|offer| plan(&offer.intent, app.session.situation()).map_or(true, |plan| plan.refused()))
     {
         return Some("each entry of the menu is refused".to_owned());
     }
@@ -73,8 +78,8 @@ fn a_paused_screen_offers_no_fix() {
 #[test]
 fn the_likeliest_key_comes_first_at_each_width() {
     for (situation, pane, name, first) in [
-        ("two nodes with DRBD 9, healthy", Pane::Nodes, "ha-node-1", "s standby ha-node-1"),
-        ("two nodes with DRBD 9, healthy", Pane::Resources, "web", "f move web"),
+        ("two nodes with DRBD 9, healthy", Pane::Nodes, "ha-node-1", "f fail over ha-node-1"),
+        ("two nodes with DRBD 9, healthy", Pane::Resources, "web", "f fail over web"),
         ("standby, and standby after", Pane::Nodes, "ha-node-3", "s online ha-node-3"),
         ("a node in maintenance", Pane::Nodes, "ha-node-1", "m end maintenance ha-node-1"),
         ("a lost node is UNCLEAN", Pane::Nodes, "ha-node-1", "F fence ha-node-1"),
@@ -92,7 +97,10 @@ fn the_likeliest_key_comes_first_at_each_width() {
         }
         for columns in [60, 80, 120] {
             let hints = footer(&mut app, columns);
-            assert_eq!([&hints[0], hints.last().unwrap()], [first, "q quit"], "{situation}");
+            // On a narrow screen, the name makes room for the main keys.
+            let without_name = first.strip_suffix(name).filter(|_| columns < 120).map(str::trim_end);
+            let is_first = hints[0] == first || Some(hints[0].as_str()) == without_name;
+            assert!(is_first && hints.last().unwrap() == "q quit", "{situation}: {hints:?}");
         }
     }
 }
@@ -103,4 +111,33 @@ fn nothing_moves_to_or_from_what_is_off() {
         let hints = footer(&mut after_keys(scene(situation), keys), 200);
         assert!(!hints.iter().any(|hint| hint.starts_with(['s', 'f', 'p'])), "{hints:?}");
     }
+}
+
+#[test]
+fn fail_over_promote_and_fence_are_offered_wherever_they_are_not_refused() {
+    const MAIN_KEYS: [&str; 3] = ["f fail over", "p promote", "F fence"];
+    let mut offered = 0;
+    for (_, name) in crate::support::scenes::SCENES {
+        for keys in ["1", "1j", "2", "2jjj", "2G", "3", "4", "5", "6", "2\r", "S"] {
+            let at_place = || {
+                let mut app = demo(name);
+                let keys: Vec<Key> =
+                    keys.chars().map(|key| if key == '\r' { Key::Enter } else { Key::Char(key) }).collect();
+                press(&mut app, &keys);
+                app
+            };
+            let mut app = at_place();
+            let hints = footer(&mut app, 80);
+            let has_split_brain = app.cluster().state().replicas.iter().any(|replica| replica.split().is_some());
+            for main in MAIN_KEYS.into_iter().filter(|main| !has_split_brain || main.starts_with('F')) {
+                // For a node that is off, the key of the fencing powers it on.
+                let is_offered = hints
+                    .iter()
+                    .any(|hint| hint.starts_with(main) || (main == "F fence" && hint.starts_with("F power on")));
+                assert_eq!(is_offered, refusal(at_place(), main).is_none(), "{name}, {keys:?}, {main}: {hints:?}");
+                offered += usize::from(is_offered);
+            }
+        }
+    }
+    assert!(offered > 50, "{offered}");
 }

@@ -104,7 +104,7 @@ fn build_web_site(host: &Host) {
     for (question, keys) in [
         ("Where will the cluster run?", "n\r"),
         ("debian-13", "\r"),
-        ("Which addresses?", "\r"),
+        ("Which name and network?", "\r"),
         ("Where is the data?", "1 GiB\r"),
         ("What will the cluster run?", "w\t192.168.122.230/24\r"),
     ] {

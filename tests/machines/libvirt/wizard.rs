@@ -40,7 +40,7 @@ fn answer(host: &Host) -> Terminal {
         ("Where will the cluster run?", "n\r"),
         ("Which machines?", ""),
         ("Space list", " ubuntu-24.10\r\r"),
-        ("Which addresses?", "\r"),
+        ("Which name and network?", "\r"),
         ("Where is the data?", "400 MiB\t\t\t git\r\t8.4.99\thttp://linbit.test/drbd\t"),
         ("spaas.drbd.io", "y\r"),
         ("What will the cluster run?", "o\t192.168.122.230/24\r"),

@@ -133,7 +133,7 @@ fn a_wait_without_a_timeout_uses_the_setting() {
 fn the_wizard_needs_only_enter_on_simulated_machines() {
     let mut terminal = terminal::Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);
     for page in
-        ["Where will", "Which machines?", "Which addresses?", "Where is the data?", "What will the cluster run?"]
+        ["Where will", "Which machines?", "Which name and network?", "Where is the data?", "What will the cluster run?"]
     {
         terminal.wait(page, Duration::from_secs(20), |screen| screen.contains(page) && !screen.contains("reading"));
         assert!(terminal.screen().contains("DEMO"));

@@ -91,7 +91,7 @@ const ALL_NODES: HelpTerm = term("--all", "All nodes; this is the default");
 
 pub(super) const ACTIONS: &[ActionGrammar] = &[
     ActionGrammar {
-        names: &["resource move", "resource migrate", "failover"],
+        names: &["resource move", "resource migrate", "failover", "move"],
         verb: Verb::Move,
         args: &[Resource, Maybe(&Node)],
         description: "move a resource to a node",

@@ -1,11 +1,11 @@
 //! Keys → commands → changes to the screen, or effects.
 
+use super::actions::KeyOffers;
 use super::acts::Act;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
 use super::screen::{KeyTarget, Overlay};
 use super::{App, Subject};
-use crate::model::NodeState;
 use crate::session::effect::Effect;
 use crate::text::{Key, LineEdit};
 use crate::wire::NodeKey;
@@ -237,8 +237,7 @@ impl App {
         if self.session.live().state().status.is_none() && self.offers(command).is_empty() {
             return self.session.context.notify("no cluster status yet");
         }
-        let is_on_stage = self.screen.overlays.last() == Some(&Overlay::Stage);
-        if is_on_stage && command == Command::Failover && self.targets().is_empty() {
+        if self.lacks_service_on_stage(command) {
             return self.session.context.notify("no running service to move");
         }
         if self.paused.take().is_some() {
@@ -251,22 +250,13 @@ impl App {
         if on_rows && self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {
             return;
         }
-        let is_hidden = self.hides_target_of(command);
         if command == Command::Drbd
-            && !is_hidden
+            && !self.hides_target_of(command)
             && let Some(name) = self.selected_split_brain()
         {
             return self.open_copies(&name);
         }
-        let mut offers = self.offers(command);
-        // The selection follows a service out of a standby, so a second `s` may mean the node that it left.
-        let is_ambiguous = command == Command::Standby
-            && self.cluster().state().nodes.iter().any(|row| row.state == NodeState::Standby);
-        let selects_target = on_rows && self.selects_target_of(command);
-        let lacks_target = is_hidden || (!selects_target && (offers.is_empty() || (on_rows && is_ambiguous)));
-        if lacks_target {
-            offers = self.offers_for_any_target(command);
-        }
+        let KeyOffers { mut offers, lacks_target } = self.offers_of_key(command);
         match offers.as_slice() {
             [] if command == Command::Unmove => self.undo_last_action(),
             [] => self.session.context.notify(format!("not possible here: {}", self.why_no_offer(command))),

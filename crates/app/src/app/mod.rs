@@ -54,6 +54,7 @@ pub use actions::StatusLine;
 pub use clusters::NextScreen;
 pub use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
 use event::FaultOffer;
+pub use footer::FooterKey;
 pub use history::{HistoryState, PanelPlace, PanelView};
 pub use palette::{MAX_COMPLETIONS, completions};
 pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure};

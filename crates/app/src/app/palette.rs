@@ -187,7 +187,10 @@ fn rank(word: &str, typed: &str) -> Option<usize> {
     if word.contains(typed) {
         return Some(1);
     }
-    let mut rest = word.chars();
+    // Scattered letters count from the start of a word on, or `theme` would find `stonith remove`.
+    let starts_word = |at: &usize| *at == 0 || word[..*at].ends_with([' ', '-', '_']);
+    let start = word.match_indices(typed.chars().next()?).map(|(at, _)| at).find(starts_word)?;
+    let mut rest = word[start..].chars();
     typed.chars().filter(|c| *c != ' ').all(|c| rest.by_ref().any(|other| other == c)).then_some(2)
 }
 

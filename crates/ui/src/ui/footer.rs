@@ -12,7 +12,7 @@ use super::{overlays, symbols};
 use crate::app::command::Command;
 use crate::app::event::Hit;
 use crate::app::screen::Overlay;
-use crate::app::{Pane, StatusLine};
+use crate::app::{FooterKey, Pane, StatusLine};
 use crate::model::units;
 use crate::text::{Line, Tone, clock, first_fitting};
 
@@ -72,33 +72,35 @@ fn key_line(command: Command, label: &str) -> Line {
 fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
     let mut hints = Vec::new();
     let mut free = Rect { x: row.x + 1, width: row.width.saturating_sub(2), ..row };
-    let program_keys = scene.app.program_keys().into_iter().rev().filter(|key| match key.command {
-        Command::Palette | Command::Undo => row.width >= MIN_WIDTH_WITH_PALETTE,
-        Command::Help => row.width >= MIN_WIDTH_WITH_HELP,
-        _ => true,
-    });
-    for key in program_keys {
+    let mut keys = scene.app.footer_keys().peekable();
+    let leading: Vec<FooterKey> = core::iter::from_fn(|| keys.next_if(|key| key.leads)).collect();
+    // The columns that the leading keys still need.
+    let mut reserved: u16 = leading.iter().map(width_with_gap).sum();
+    let config_key = scene.app.likely_config_key().map(|(command, label)| (command, key_line(command, &label)));
+    let needed = reserved + config_key.as_ref().map_or(0, |(_, line)| columns(line) + GAP);
+
+    for key in program_keys(row, needed, scene).into_iter().rev() {
         let line = key_line(key.command, key.label);
         let area = after(free, free.width.saturating_sub(columns(&line)));
         free.width = free.width.saturating_sub(area.width + GAP);
         hints.push(KeyHint { command: key.command, line, area });
     }
-    if let Some((command, label)) = scene.app.likely_config_key() {
-        let line = key_line(command, &label);
+    if let Some((command, line)) = config_key {
         let area = Rect { width: columns(&line).min(free.width), ..free };
         free = after(free, area.width + GAP);
         hints.push(KeyHint { command, line, area });
     }
     let mut target = scene.app.target();
-    for key in scene.app.footer_keys() {
+    for key in leading.into_iter().chain(keys) {
         let mut line = key_line(key.command, key.label);
         if columns(&line) > free.width {
             break;
         }
+        reserved = reserved.saturating_sub(width_with_gap(&key));
         if let Some(name) = target.take_if(|_| key.has_target) {
-            let room = usize::from(free.width).saturating_sub(line.columns() + 1).min(MAX_TARGET_WIDTH);
+            let room = usize::from(free.width.saturating_sub(reserved)).saturating_sub(line.columns() + 1);
             let short = scene.shortener().with_short_names(&name);
-            if let Some(name) = first_fitting([name, short], room) {
+            if let Some(name) = first_fitting([name, short], room.min(MAX_TARGET_WIDTH)) {
                 line = line.then(format!(" {name}"));
             }
         }
@@ -107,6 +109,26 @@ fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
         hints.push(KeyHint { command: key.command, line, area });
     }
     hints
+}
+
+fn width_with_gap(key: &FooterKey) -> u16 {
+    columns(&key_line(key.command, key.label)) + GAP
+}
+
+/// The keys of the program that leave `needed` columns to the leading keys, if they can.
+fn program_keys(row: Rect, needed: u16, scene: &Scene<'_>) -> Vec<FooterKey> {
+    let mut keys = scene.app.program_keys();
+    keys.retain(|key| match key.command {
+        Command::Palette | Command::Undo => row.width >= MIN_WIDTH_WITH_PALETTE,
+        Command::Help => row.width >= MIN_WIDTH_WITH_HELP,
+        _ => true,
+    });
+    for spare in [Command::Undo, Command::Palette, Command::Help] {
+        if needed + keys.iter().map(width_with_gap).sum::<u16>() > row.width {
+            keys.retain(|key| key.command != spare);
+        }
+    }
+    keys
 }
 
 fn strip_line(pane: Pane, room: u16, scene: &Scene<'_>) -> Line {

@@ -203,7 +203,11 @@ fn check_obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &No
     for obstacle in situation.cluster.obstacles_on(found.root, to) {
         let level =
             if matches!(obstacle, StartObstacle::NodeHealth(_)) { RemarkLevel::Warn } else { RemarkLevel::Refuse };
-        draft.remark(level, obstacle.description(), obstacle.fix());
+        // A ban usually keeps a fence device off the node that it fences.
+        let is_ban_of_device =
+            matches!(obstacle, StartObstacle::Ban { .. }) && parts.iter().all(|part| part.is_fence_device());
+        let fix = if is_ban_of_device { Fix::advice("leave it where it runs") } else { obstacle.fix() };
+        draft.remark(level, obstacle.description(), fix);
     }
     if parts.iter().any(|primitive| primitive.role.is_moving()) {
         draft.warn(format!("{root} is already in transition"));

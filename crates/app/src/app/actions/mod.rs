@@ -15,6 +15,7 @@ use super::screen::Overlay;
 use crate::action::intent::Intent;
 use crate::session::effect::Effect;
 
+pub(super) use offers::KeyOffers;
 pub use status_line::StatusLine;
 
 impl App {

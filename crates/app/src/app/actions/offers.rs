@@ -34,7 +34,27 @@ fn titled(intent: Intent, doc: &str) -> Offer {
     offer(intent, label, doc)
 }
 
+/// What a key offers.
+pub(in crate::app) struct KeyOffers {
+    pub(in crate::app) offers: Vec<Offer>,
+    /// Whether the selection is none of its targets, so that the user chooses one.
+    pub(in crate::app) lacks_target: bool,
+}
+
 impl App {
+    /// The actions of a key for the selection, or else for each of its targets.
+    pub(in crate::app) fn offers_of_key(&self, command: Command) -> KeyOffers {
+        let offers = self.offers(command);
+        let on_rows = self.screen.overlays.is_empty();
+        // The selection follows a service out of a standby, so a second `s` may mean the node that it left.
+        let is_ambiguous = command == Command::Standby
+            && self.cluster().state().nodes.iter().any(|row| row.state == NodeState::Standby);
+        let selects_target = on_rows && self.selects_target_of(command);
+        let lacks_target =
+            self.hides_target_of(command) || (!selects_target && (offers.is_empty() || (on_rows && is_ambiguous)));
+        KeyOffers { offers: if lacks_target { self.offers_for_any_target(command) } else { offers }, lacks_target }
+    }
+
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
     pub fn offers(&self, command: Command) -> Vec<Offer> {
         self.offers_for(command, &self.targets_of(command))

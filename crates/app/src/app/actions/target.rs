@@ -119,6 +119,13 @@ impl App {
         top.is_some_and(|top| self.targets().is_empty() || (*top == Overlay::Stage && command != Command::Failover))
     }
 
+    /// Whether a key is the failover of the stage, and no service runs there.
+    pub(in crate::app) fn lacks_service_on_stage(&self, command: Command) -> bool {
+        command == Command::Failover
+            && self.screen().overlays.last() == Some(&Overlay::Stage)
+            && self.targets().is_empty()
+    }
+
     /// The DRBD resource of the target, if it has a split brain.
     pub(in crate::app) fn selected_split_brain(&self) -> Option<DrbdName> {
         let targets = self.targets();

@@ -54,6 +54,7 @@ pub fn shown_by<'t>(typed: &[&'t str]) -> Option<Vec<&'t str>> {
 pub(crate) fn only_in_shell(typed: &[&str]) -> Option<&'static str> {
     match typed {
         ["pcs" | "crm", rest @ ..] => only_in_shell(rest),
+        ["theme", ..] => Some("the theme is an option at the start: hatui --theme light"),
         ["config", "backup", ..] => Some("run it in a shell: hatui config backup FILE"),
         ["resource" | "stonith", "agents" | "describe" | "list", ..] | ["ra" | "agents", ..] => {
             Some("+ lists the agents with their parameters; in a shell: hatui agents")

@@ -1,16 +1,16 @@
-//! What an operator is likely to want: first what ends an unusual state, then daily work. The menu has all the rest.
+//! What an operator is likely to want: first what ends an unusual state, then fail over, promote and fence, then daily
+//! work. The menu has all the rest.
 
 use super::FooterKey;
 use crate::action::intent::Intent;
 use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
 use crate::model::tools::pacemaker::tree::ResourcePath;
-use crate::model::{DrbdConnection, Finding, Item, NodeName, NodeState, Primitive, ReplicaSet, Role, Rule, Takeover};
+use crate::model::{DrbdConnection, Finding, NodeName, NodeState, Role, Rule};
 use crate::situation::{ActionTarget, FenceAction, Switch};
 
-const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "move", |_| true);
-const PROMOTE: FooterKey =
-    FooterKey { has_target: false, ..FooterKey::action(Command::Promote, "move primary", |_| true) };
+const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "fail over", |_| true);
+const PROMOTE: FooterKey = FooterKey { has_target: false, ..FooterKey::action(Command::Promote, "promote", |_| true) };
 const UNMOVE: FooterKey =
     FooterKey { has_target: false, ..FooterKey::action(Command::Unmove, "clear constraint", |_| true) };
 const DRBD: FooterKey = FooterKey::action(Command::Drbd, "drbd", |_| true);
@@ -49,14 +49,20 @@ fn switches_maintenance_of_rows(intent: &Intent, wanted: Switch) -> bool {
 /// The keys for a row.
 #[derive(Default)]
 struct RowKeys {
+    /// It ends an unusual state, and stands before the main keys.
+    urgent: Option<FooterKey>,
     /// They stand before the key for the details.
     likely: Vec<FooterKey>,
     others: Vec<FooterKey>,
 }
 
 impl RowKeys {
-    fn likely(keys: &[FooterKey]) -> Self {
-        Self { likely: keys.to_vec(), others: Vec::new() }
+    fn urgent(key: FooterKey) -> Self {
+        Self { urgent: Some(key), ..Self::default() }
+    }
+
+    fn likely(self, keys: &[FooterKey]) -> Self {
+        Self { likely: keys.to_vec(), ..self }
     }
 
     fn others(self, keys: &[FooterKey]) -> Self {
@@ -67,23 +73,38 @@ impl RowKeys {
 impl App {
     /// The keys that suit the state, in order. A command can occur several times.
     pub(super) fn footer_candidates(&self) -> Vec<FooterKey> {
-        let mut keys = self.cluster_keys();
         // With this command, a finding stands for its node or resource.
-        if let Some(subject) = self.targets_of(Command::Why).first() {
-            let row = self.row_keys(subject);
-            let is_finding = self.screen().focus == Pane::Findings;
+        let row = self.targets_of(Command::Why).first().map(|subject| self.row_keys(subject));
+        let is_finding = self.screen().focus == Pane::Findings;
+        let mut keys = self.cluster_keys();
+        if let Some(row) = &row {
             keys.extend(is_finding.then(|| FooterKey::of(Command::Open)));
+            keys.extend(row.urgent);
+        }
+        keys.extend(self.main_candidates());
+        for key in &mut keys {
+            key.leads = true;
+        }
+
+        if let Some(row) = row {
             keys.extend(row.likely);
             keys.push(FooterKey::of(Command::Open));
             keys.extend(row.others.into_iter().filter(|_| !is_finding));
             keys.push(FooterKey::of(Command::Logs));
         }
         keys.extend([Command::Filter, Command::Zoom].map(FooterKey::of));
+        keys.retain(|key| key.label != STANDBY.label || !self.has_split_brain());
+        keys
+    }
+
+    /// Fail over, promote and fence. They suit each selection, because they ask for a target if it is none.
+    pub(super) fn main_candidates(&self) -> Vec<FooterKey> {
         // In a split brain the service must not move before the copies are compared.
         if self.has_split_brain() {
-            keys.retain(|key| ![FAILOVER.label, PROMOTE.label, STANDBY.label].contains(&key.label));
+            return vec![FENCE_NODE];
         }
-        keys
+        let has_target = self.selects_target_of(Command::Failover);
+        vec![FooterKey { has_target, ..FAILOVER }, PROMOTE, FENCE_NODE]
     }
 
     /// The keys that the state of the session or of the whole cluster calls for.
@@ -105,16 +126,16 @@ impl App {
             return if replica.split().is_some() {
                 RowKeys::default()
             } else if replica.ties.iter().any(DrbdConnection::is_standalone) {
-                RowKeys::likely(&[DRBD, FooterKey::of(Command::Compare)])
+                RowKeys::urgent(DRBD).likely(&[FooterKey::of(Command::Compare)])
             } else {
-                RowKeys::likely(&[DRBD]).others(&[PROMOTE])
+                RowKeys::default().likely(&[DRBD])
             };
         }
         match subject {
             Subject::Node(name) => self.node_keys(name),
             Subject::Resource(path) => self.resource_keys(path).unwrap_or_default(),
             Subject::Finding(key) if self.cluster().finding(key).and_then(Finding::left_over).is_some() => {
-                RowKeys::likely(&[UNMOVE])
+                RowKeys::urgent(UNMOVE)
             }
             Subject::Quorum | Subject::Partition(_) | Subject::Link(..) => {
                 RowKeys::default().others(&[FooterKey::of(Command::PerNode)])
@@ -131,17 +152,14 @@ impl App {
         let is_stopped = cluster.connected().any(|(node, view)| node == name && view.runs_pacemaker() == Some(false));
         let reboots = FooterKey::page(Command::Reboots, "reboot check");
         match row.state {
-            _ if self.is_lost(name) => RowKeys::likely(&[FENCE]).others(&[FooterKey::of(Command::PerNode)]),
-            _ if is_stopped && !cluster.has_finding(Rule::WithoutPacemaker) => RowKeys::likely(&[START_STACK]),
-            state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
+            _ if self.is_lost(name) => RowKeys::urgent(FENCE).others(&[FooterKey::of(Command::PerNode)]),
+            _ if is_stopped && !cluster.has_finding(Rule::WithoutPacemaker) => RowKeys::urgent(START_STACK),
+            state if state.is_gone() && !row.sight.is_fresh() => RowKeys::urgent(POWER_ON),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
-            NodeState::Online => RowKeys {
-                likely: [STANDBY, PROMOTE].into_iter().chain(self.fencing_test_key()).collect(),
-                others: vec![MAINTENANCE, reboots],
-            },
-            NodeState::Standby => RowKeys::likely(&[ONLINE]).others(&[reboots]),
-            NodeState::StandbyOnFail => RowKeys::likely(&[CLEANUP]),
-            NodeState::Maintenance => RowKeys::likely(&[END_MAINTENANCE]),
+            NodeState::Online => RowKeys::default().likely(&[STANDBY]).others(&[MAINTENANCE, reboots]),
+            NodeState::Standby => RowKeys::urgent(ONLINE).others(&[reboots]),
+            NodeState::StandbyOnFail => RowKeys::urgent(CLEANUP),
+            NodeState::Maintenance => RowKeys::urgent(END_MAINTENANCE),
             _ => RowKeys::default(),
         }
     }
@@ -153,44 +171,21 @@ impl App {
         let parts = branch.primitives();
         let why = FooterKey::of(Command::Why);
         let mut keys = if parts.iter().any(|part| part.has_failed()) {
-            RowKeys::likely(&[CLEANUP, why, FooterKey::of(Command::Logs)])
+            RowKeys::urgent(CLEANUP).likely(&[why, FooterKey::of(Command::Logs)])
         } else if parts.iter().any(|part| part.managed == Some(false)) {
             let is_maintained = parts.iter().any(|part| part.maintenance == Some(true));
-            RowKeys::likely(&[if is_maintained { END_MAINTENANCE } else { MANAGE }, why])
+            RowKeys::urgent(if is_maintained { END_MAINTENANCE } else { MANAGE }).likely(&[why])
         } else if parts.iter().all(|part| part.target == Some(Role::Stopped)) {
-            RowKeys::likely(&[START, why])
+            RowKeys::urgent(START).likely(&[why])
         } else if parts.iter().all(|part| part.on.is_empty()) || root.is_down(&status.gone_nodes()) {
-            let is_on_lost_node = root.only_node().is_some_and(|node| self.is_lost(node));
-            RowKeys::likely(&[why, if is_on_lost_node { FENCE_NODE } else { UNMOVE }])
+            RowKeys::urgent(why).likely(&[UNMOVE])
         } else {
-            RowKeys {
-                likely: self
-                    .move_key(root)
-                    .into_iter()
-                    .chain([UNMOVE, PROMOTE])
-                    .chain(self.fencing_test_key())
-                    .chain([why])
-                    .collect(),
-                others: vec![RESTART, STOP, MAINTENANCE],
-            }
+            RowKeys::default().likely(&[UNMOVE, why]).others(&[RESTART, STOP, MAINTENANCE])
         };
         if status.failed_resources().any(|id| parts.iter().any(|part| part.id == *id)) {
-            keys.likely.insert(0, CLEANUP);
+            keys.likely.splice(0..0, keys.urgent.replace(CLEANUP));
         }
         Some(keys)
-    }
-
-    /// The fencing of a node that is online. It is not suggested while that may be a survivor, or has the only good copy.
-    fn fencing_test_key(&self) -> Option<FooterKey> {
-        let state = self.cluster().state();
-        let is_whole = state.nodes.iter().all(|row| row.state == NodeState::Online && !self.is_lost(&row.name));
-        (is_whole && state.replicas.iter().all(ReplicaSet::is_in_sync)).then_some(FENCE_NODE)
-    }
-
-    fn move_key(&self, root: &Item) -> Option<FooterKey> {
-        let is_confined = matches!(self.cluster().readiness().failovers.of_service(root), Some(Takeover::Confined));
-        let is_movable = !is_confined && !root.primitives().all(Primitive::is_fence_device);
-        is_movable.then_some(if root.is_promotable() { PROMOTE } else { FAILOVER })
     }
 
     pub(in crate::app) fn is_online(&self, node: &NodeName) -> bool {

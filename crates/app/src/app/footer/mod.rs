@@ -7,7 +7,7 @@ mod candidates;
 mod planned;
 
 use super::App;
-use super::command::Command;
+use super::command::{Command, KeyLabel};
 use crate::action::intent::Intent;
 pub(super) use planned::PlannedActions;
 
@@ -21,17 +21,19 @@ pub struct FooterKey {
     pub label: &'static str,
     /// Whether the name of the selection can follow the label.
     pub has_target: bool,
+    /// Whether names and the key of the help make room for it. Such keys come first.
+    pub leads: bool,
     /// Selects the actions that the label stands for; `None`: the key opens a page or a menu that is never refused.
     actions: Option<fn(&Intent) -> bool>,
 }
 
 impl FooterKey {
     const fn action(command: Command, label: &'static str, actions: fn(&Intent) -> bool) -> Self {
-        Self { command, label, has_target: true, actions: Some(actions) }
+        Self { command, label, has_target: true, leads: false, actions: Some(actions) }
     }
 
     const fn page(command: Command, label: &'static str) -> Self {
-        Self { command, label, has_target: false, actions: None }
+        Self { command, label, has_target: false, leads: false, actions: None }
     }
 
     /// A key with its label from the table of commands.
@@ -62,9 +64,10 @@ impl App {
             .collect()
     }
 
-    /// Whether a key has an action for the current target that is not refused: only then the footer shows it.
-    pub fn has_offer(&self, command: Command) -> bool {
-        self.is_possible(FooterKey::action(command, "", |_| true))
+    /// Fail over, promote and fence for the footer of a page, each unless it would be refused.
+    pub fn main_keys(&self) -> Vec<KeyLabel> {
+        let possible = self.main_candidates().into_iter().filter(|key| self.is_possible(*key));
+        possible.map(|key| key.command.label(key.label)).collect()
     }
 
     fn is_possible(&self, key: FooterKey) -> bool {
@@ -75,12 +78,14 @@ impl App {
             Command::Action | Command::Cancel => true,
             Command::Logs => self.log_target().is_some(),
             _ if is_action && is_busy => false,
+            command if self.lacks_service_on_stage(command) => false,
             command => key.actions.is_none_or(|is_meant| self.can_plan(command, is_meant)),
         }
     }
 
     fn can_plan(&self, command: Command, is_meant: fn(&Intent) -> bool) -> bool {
-        let mut intents: Vec<Intent> = self.offers(command).into_iter().map(|offer| offer.intent).collect();
+        let offers = self.offers_of_key(command).offers;
+        let mut intents: Vec<Intent> = offers.into_iter().map(|offer| offer.intent).collect();
         intents.retain(is_meant);
         // Moves to nodes that are away must not use up the plans.
         intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));

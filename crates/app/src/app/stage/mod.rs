@@ -98,8 +98,8 @@ fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
 }
 
 impl App {
-    /// The keys of the stage, with their labels. `can_fail_over`: whether `f` is among them.
-    pub fn stage_keys(&self, can_fail_over: bool) -> Vec<KeyLabel> {
+    /// The keys of the stage, with their labels.
+    pub fn stage_keys(&self) -> Vec<KeyLabel> {
         if self.is_action_on_stage() {
             let page = KeyPage::RunningAction;
             let cancel = self.can_cancel().then(|| page.label(&[Command::Cancel], "cancel"));
@@ -107,7 +107,6 @@ impl App {
             return cancel.into_iter().chain(others).collect();
         }
         let all = [
-            (Command::Failover, "move", can_fail_over),
             (Command::Cancel, "cancel", self.obstacle(Command::Cancel).is_none()),
             (Command::Faults, "break", self.has_faults()),
             (Command::Action, "action and its commands", self.session.actions().current().is_some()),
@@ -116,7 +115,8 @@ impl App {
             (Command::Pause, "pause", true),
             (Command::Back, "back", true),
         ];
-        all.into_iter().filter(|(.., applies)| *applies).map(|(command, label, _)| command.label(label)).collect()
+        let own = all.into_iter().filter(|(.., applies)| *applies).map(|(command, label, _)| command.label(label));
+        self.main_keys().into_iter().chain(own).collect()
     }
 
     /// Opens the stage at the start.

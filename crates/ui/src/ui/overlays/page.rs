@@ -112,8 +112,10 @@ fn draw_page(buffer: &mut Buffer, area: Rect, overlay: &Overlay, page: &Page, sc
     let is_said = |key: &KeyLabel| {
         head.iter().flat_map(|line| &line.0).any(|(tone, text)| *tone == Tone::Key && text.trim() == key.keys)
     };
-    scrolls
-        .into_iter()
+    let is_about_a_row = matches!(overlay, Overlay::Details { .. });
+    let main = if is_about_a_row { scene.app.main_keys() } else { Vec::new() };
+    main.into_iter()
+        .chain(scrolls)
         .chain(own)
         .chain(copy)
         .chain([Command::Back.label("back")])

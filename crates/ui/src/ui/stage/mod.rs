@@ -22,7 +22,6 @@ use super::scene::Scene;
 use super::symbols::Symbols;
 use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
-use crate::app::command::Command;
 use crate::model::NodeRow;
 use crate::pages::drill::stage_status;
 use crate::text::Line;
@@ -170,7 +169,7 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
         }
         _ => footer::draw_status(buffer, status, scene),
     }
-    scene.app.stage_keys(scene.app.has_offer(Command::Failover))
+    scene.app.stage_keys()
 }
 
 /// A band in the colour of its news.

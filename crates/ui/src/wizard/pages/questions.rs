@@ -22,7 +22,7 @@ impl Wizard {
             WizardPage::Machines if self.asks_for_kind => "Where will the cluster run?",
             WizardPage::Machines if self.draft.machines.is_some() => "Which machines?",
             WizardPage::Machines => "Which servers?",
-            WizardPage::Network => "Which addresses?",
+            WizardPage::Network => "Which name and network?",
             WizardPage::Storage => "Where is the data?",
             WizardPage::Service => "What will the cluster run?",
             _ => "How is a failed node turned off?",
