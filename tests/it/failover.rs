@@ -191,7 +191,7 @@ async fn a_fix_is_a_command_in_text_and_a_key_on_the_screen() {
     assert_eq!(in_text, "`hatui node online ha-node-2`, or: crm_standby -N ha-node-2 -D");
     session.press(&[Key::Char('6'), Key::Enter]);
     let details = screen(&mut session, 120, 30);
-    assert!(details.contains("press s, or: crm_standby -N ha-node-2 -D"), "{details}");
+    assert!(details.contains("press s to end standby of ha-node-2, or: crm_standby -N ha-node-2 -D"), "{details}");
 }
 
 #[tokio::test(start_paused = true)]

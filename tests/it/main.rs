@@ -33,6 +33,7 @@ mod fence_evidence;
 mod fencing;
 mod findings;
 mod first_line;
+mod fix_keys;
 mod folding;
 mod forecast;
 mod gap_laws;

@@ -39,7 +39,7 @@ impl OpenOutage {
             has_clients && !accepted.contains(id) && !elsewhere.contains(id)
         });
         let first = situation.find(services.first()?)?.root;
-        Some(Self { fix: fix_of(first, situation).without_keys(), services })
+        Some(Self { fix: fix_of(first, situation), services })
     }
 
     /// `web is down (fix: hatui node online n1)`.

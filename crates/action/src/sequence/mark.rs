@@ -79,7 +79,7 @@ pub struct MarkKeeper {
 
 /// The refusal of a run beside another one.
 pub fn refusal(mark: &RunMark, situation: Situation<'_>) -> Surprise {
-    let fix = mark.way_on().without_keys();
+    let fix = mark.way_on();
     Surprise::new(situation.cluster.describe_run(mark, situation.now)).help(fix)
 }
 

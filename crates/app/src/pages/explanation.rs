@@ -39,7 +39,7 @@ pub fn entry_line(context: &PageContext<'_>, explanation: &IncidentExplanation, 
 
 /// A key would act on the subject of the page, and not on that of the fix.
 pub fn rendered(cluster: &Cluster, steps: &[Fix]) -> Vec<Text> {
-    steps.iter().map(|step| Text::from(cluster.render(&step.clone().without_keys()))).collect()
+    steps.iter().map(|step| Text::from(cluster.render(step))).collect()
 }
 
 /// The entries at the top, without the fix. The headline has the title of the cause.

@@ -193,7 +193,7 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
         });
         if let Some(outlook) = cluster.outlook(failure, context.now).filter(|_| !is_cause) {
             page.item(4, Line::plain(outlook.text));
-            page.fix(4, &Vec::from_iter(outlook.fix.map(|fix| cluster.render(&fix.without_keys()).into())));
+            page.fix(4, &Vec::from_iter(outlook.fix.map(|fix| cluster.render(&fix).into())));
         }
     }
 }

@@ -80,7 +80,7 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
 fn warn_of_run(draft: &mut PlanDraft<'_>) {
     let Situation { cluster, now } = draft.situation;
     if let Some(mark) = cluster.run_mark().filter(|mark| mark.nodes.iter().any(|node| draft.intent.concerns(node))) {
-        draft.remark(RemarkLevel::Warn, cluster.describe_run(&mark, now), mark.way_on().without_keys());
+        draft.remark(RemarkLevel::Warn, cluster.describe_run(&mark, now), mark.way_on());
     }
 }
 

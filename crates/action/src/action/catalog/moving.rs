@@ -50,8 +50,7 @@ pub(super) fn plan(
     for node in from.iter().filter(|node| situation.state(node).is_some_and(NodeState::is_unclean)) {
         draft.refuse(
             format!("{root} was on {node}, which is UNCLEAN: the cluster recovers it after fencing"),
-            fix![Remedy::Fence(node.clone()), ", or if it is powered off: ", Remedy::ConfirmOff(node.clone())]
-                .without_keys(),
+            fix![Remedy::Fence(node.clone()), ", or if it is powered off: ", Remedy::ConfirmOff(node.clone())],
         );
     }
     check_obstacles(&mut draft, &found, to);

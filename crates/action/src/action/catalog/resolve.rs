@@ -184,7 +184,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
         let Some(report) = situation.cluster.copy_report(node, name) else {
             draft.refuse(
                 format!("the copy on {node} has not been read yet"),
-                fix!["wait, or read it again: ", Remedy::Resolve(name.clone())].without_keys(),
+                fix!["wait, or read it again: ", Remedy::Resolve(name.clone())],
             );
             continue;
         };
@@ -192,7 +192,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
             let ago = units::format_seconds(situation.now.since(report.at).as_secs());
             draft.refuse(
                 format!("the copy on {node} was read {ago} ago"),
-                fix!["read it again: ", Remedy::Resolve(name.clone())].without_keys(),
+                fix!["read it again: ", Remedy::Resolve(name.clone())],
             );
         }
         let changed = situation.cluster.changed_kib(replica, node, peer).map_or_else(

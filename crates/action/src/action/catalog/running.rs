@@ -84,7 +84,7 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
         if runs {
             draft.refuse_needless(&format!("{id} already runs"));
         } else {
-            let fix = Fix::ask_why(&id).without_keys();
+            let fix = Fix::ask_why(&id);
             draft.refuse(format!("{id} is enabled, but does not run"), fix);
             level = RemarkLevel::Refuse;
         }

@@ -89,7 +89,7 @@ impl PreviewedServices {
         let down = self.promised.iter().filter(|service| situation.is_fresh() && !service.runs(&instances, situation));
         let ids: Vec<&ResourceId> = down.map(|service| &service.id).collect();
         let first = ids.first()?;
-        let fix = situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys());
+        let fix = situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())));
         Some(format!("unexpected: {} down; {FIX} {fix}", list(&ids)))
     }
 

@@ -203,7 +203,7 @@ fn is_being_fenced(node: &NodeName, situation: Situation<'_>) -> bool {
 }
 
 fn why(resource: &ResourceId, situation: Situation<'_>) -> String {
-    format!("{FIX} {}", situation.cluster.render(&Fix::ask_why(resource).without_keys()))
+    format!("{FIX} {}", situation.cluster.render(&Fix::ask_why(resource)))
 }
 
 fn is_same_operation(one: &Failure, other: &Failure) -> bool {

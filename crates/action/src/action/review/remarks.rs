@@ -82,7 +82,7 @@ impl Preview {
         if let Some(first) = absent.first().filter(|_| plan.may_start()) {
             let names = list(&absent);
             let message = format!("{names} would still not run");
-            remarks.push(Remark::new(RemarkLevel::Warn, message).help(Fix::ask_why(first).without_keys()));
+            remarks.push(Remark::new(RemarkLevel::Warn, message).help(Fix::ask_why(first)));
         }
         remarks.extend(self.blocked_changes(plan));
         let returns = self.move_back_refusal(plan, situation);
@@ -221,7 +221,7 @@ fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
 
 fn why_fix(plan: &ActionPlan) -> Fix {
     let resource = if let Intent::Move { resource, .. } = &plan.intent { resource.clone() } else { "RESOURCE".into() };
-    Fix::ask_why(&resource).without_keys()
+    Fix::ask_why(&resource)
 }
 
 /// The remark on a last step that could not be simulated.

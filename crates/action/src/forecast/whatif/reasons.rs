@@ -171,7 +171,7 @@ pub(super) fn already_down(
     );
     Some(
         AnswerReason::new(Verdict::Degraded, message)
-            .help(situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys())),
+            .help(situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())))),
     )
 }
 

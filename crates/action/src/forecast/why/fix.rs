@@ -21,7 +21,7 @@ impl Reason {
     pub fn fix_in_hatui(&self, node: &NodeName, cluster: &Cluster) -> Option<Fix> {
         let plain = self.obstacle(node).filter(|_| self.behind.is_empty() && self.stranded.is_none());
         let fix = plain.map(|obstacle| obstacle.fix_in(cluster)).or_else(|| self.way_out(node))?;
-        Some(cluster.safe_fix(fix).without_keys())
+        Some(cluster.safe_fix(fix))
     }
 
     fn way_out(&self, node: &NodeName) -> Option<Fix> {

@@ -4,9 +4,10 @@ use crate::model::cluster::reducer::Cluster;
 use crate::model::values::fixes::Fix;
 
 impl Cluster {
-    /// A fix as text for the reader of this session.
+    /// A fix as text for the reader of this session. It names commands of the palette, because a key would act on the subject
+    /// of the page.
     pub fn render(&self, fix: &Fix) -> String {
-        fix.render(self.audience().reader)
+        fix.clone().without_keys().render(self.audience().reader)
     }
 
     /// The fix, or what must come before it, because it would start an old copy or rely on a refuted fence device.

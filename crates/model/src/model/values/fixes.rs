@@ -194,13 +194,13 @@ impl Fix {
                 FixPart::BehindSearch => "; ".to_owned(),
                 FixPart::Command(command) => shell_line(command),
                 FixPart::CommandOn { node, command } => format!("{}# {}", quoted(node), shell_line(command)),
-                FixPart::Own(own) => match self.on_screen(own, reader) {
+                FixPart::Own(own) => match self.on_screen(own, reader, index) {
                     Some(text) => text,
                     // At the end of the line, a command needs no marks around it.
                     None if index + 1 == self.parts.len() => own.in_shell(""),
                     None => own.in_shell("`"),
                 },
-                FixPart::Either { own, command } => match self.on_screen(own, reader) {
+                FixPart::Either { own, command } => match self.on_screen(own, reader, index) {
                     Some(text) => format!("{text}, or: {}", shell_line(command)),
                     None if own.is_subcommand() => format!("{}, or: {}", own.in_shell("`"), shell_line(command)),
                     None => shell_line(command),
@@ -215,15 +215,20 @@ impl Fix {
         line
     }
 
-    /// The key or the command of the palette; `None`: this reader has neither.
-    fn on_screen(&self, own: &Remedy, reader: FixReader) -> Option<String> {
+    /// The key or the command of the palette; `None`: this reader has neither. `index`: the place of the part.
+    fn on_screen(&self, own: &Remedy, reader: FixReader, index: usize) -> Option<String> {
         let key = match reader {
             FixReader::Shell => return None,
             FixReader::ReadOnlyScreen(_) if own.changes_cluster() => return None,
             FixReader::Screen(key_of) | FixReader::ReadOnlyScreen(key_of) => key_of(own),
         };
         match key {
-            Some(key) if !self.avoids_keys => Some(format!("press {key}")),
+            // The key for logins needs no selection, and works on the page of an action too.
+            Some(key) if !self.avoids_keys || matches!(own, Remedy::LogIn(_)) => {
+                // The words before a page say what to look for there.
+                let is_explained = index > 0 && !own.changes_cluster();
+                Some(if is_explained { format!("press {key}") } else { format!("press {key} to {}", own.purpose()) })
+            }
             _ => own.in_palette(),
         }
     }

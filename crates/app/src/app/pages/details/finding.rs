@@ -1,7 +1,7 @@
 //! Details of a finding: meaning, fix, sources.
 
 use super::{Line, PageBuilder, PageContext, Tone};
-use crate::model::{FindingKey, GroupRelation, View};
+use crate::model::{FindingKey, GroupRelation, Remedy, View};
 use crate::pages::explanation::entry_line;
 use crate::text::clock::span;
 use crate::text::labels::severity_tone;
@@ -22,7 +22,12 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
     if !finding.steps.is_empty() {
         page.heading("Fix:");
     }
-    for line in &finding.fix() {
+    // The key of an edit has one change to make.
+    let has_key = |remedy: &Remedy| match remedy {
+        Remedy::Edit(change) => !finding.is_completable() && finding.edit() == Some(change),
+        _ => true,
+    };
+    for line in &finding.fix_with_keys(has_key) {
         page.item(2, Line::of(Tone::Accent, line.as_str()));
     }
     relations(context, key, page);

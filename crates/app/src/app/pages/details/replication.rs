@@ -6,7 +6,9 @@ use core::time::Duration;
 use super::{Line, PageBuilder, PageContext, Tone, finding_line, reported_by_nodes};
 use crate::app::Subject;
 use crate::model::tools::copies::CopySet;
-use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume, units};
+use crate::model::{
+    ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, Remedy, ReplicaSet, ReplicaVolume, units,
+};
 use crate::text::builder::{columns, padded};
 use crate::text::{copy_lines, labels};
 
@@ -140,7 +142,7 @@ fn fixes(findings: &[&Finding], page: &mut PageBuilder) {
         if findings.len() > 1 {
             page.put(Line::of(Tone::Dim, format!("{}:", finding.description())));
         }
-        page.fix(0, &finding.fix());
+        page.fix(0, &finding.fix_with_keys(|remedy| matches!(remedy, Remedy::Resolve(_))));
     }
 }
 

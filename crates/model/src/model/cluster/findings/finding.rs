@@ -220,7 +220,17 @@ impl Finding {
 
     /// The steps as text. A command without a node runs on any node of the cluster, `ha-node-1# command` on this one.
     pub fn fix(&self) -> Vec<Text> {
-        self.steps.iter().map(|step| Text::from(step.render(self.reader))).collect()
+        self.fix_with_keys(|_| false)
+    }
+
+    /// The same for a page on which the keys of some remedies act on the subject of this finding.
+    pub fn fix_with_keys(&self, has_key: impl Fn(&Remedy) -> bool) -> Vec<Text> {
+        let mut lines = Vec::new();
+        for step in &self.steps {
+            let step = if step.names(|remedy| !has_key(remedy)) { step.clone().without_keys() } else { step.clone() };
+            lines.push(Text::from(step.render(self.reader)));
+        }
+        lines
     }
 
     pub fn is_completable(&self) -> bool {

@@ -89,6 +89,37 @@ impl Remedy {
         }
     }
 
+    /// What its key does: `clean up web`.
+    pub(super) fn purpose(&self) -> String {
+        match self {
+            Self::Cleanup(resource) | Self::CleanupOn { resource, .. } => format!("clean up {resource}"),
+            Self::CleanupNode => "clean up the node's failures".to_owned(),
+            Self::Start(resource) => format!("start {resource}"),
+            Self::Manage(resource) => format!("manage {resource}"),
+            Self::EndResourceMaintenance(resource) => format!("end maintenance of {resource}"),
+            Self::Clear(resource) => format!("clear the constraints of {resource}"),
+            Self::RemoveConstraint(id) => format!("remove constraint {id}"),
+            Self::Online(node) => format!("end standby of {node}"),
+            Self::EndNodeMaintenance(node) => format!("end maintenance of {node}"),
+            Self::EndClusterMaintenance => "end maintenance mode".to_owned(),
+            Self::Fence(node) => format!("fence {node}"),
+            Self::ConfirmOff(node) => format!("confirm that {node} is off"),
+            Self::StartCluster => "start the cluster stack".to_owned(),
+            Self::Survive | Self::SurviveOn(_) => "run the cluster without the dead nodes".to_owned(),
+            Self::Resolve(name) => format!("compare the copies of {name}"),
+            Self::Complete => "complete the cluster with the wizard".to_owned(),
+            Self::Why(resource) => format!("explain {resource}"),
+            Self::Logs(subject) => format!("read the logs of {subject}"),
+            Self::WhatIfLost(node) => format!("see what the loss of {node} would do"),
+            Self::LogIn(_) => "log in".to_owned(),
+            Self::PerNodeView => "compare the nodes".to_owned(),
+            Self::RawOutput => "read the output of the tools".to_owned(),
+            Self::Edit(_) | Self::Action(_) | Self::Shell(_) | Self::Refresh(_) | Self::Watch(_) | Self::Pane(_) => {
+                format!("preview `{}`", shell_line(&self.command()))
+            }
+        }
+    }
+
     /// Of the commands for a shell, only `status` counts as harmless.
     pub(super) fn changes_cluster(&self) -> bool {
         if let Self::Shell(command) = self {

@@ -16,7 +16,7 @@ pub(super) fn of_service(service: &Item, lineup: &Lineup<'_>, volumes: &[Startin
     let cause = lack.or_else(|| of_cluster(lineup)).or_else(|| needed.find_map(|volume| of_volume(volume, lineup)));
     cause.or_else(|| of_configuration(service, lineup)).unwrap_or_else(|| {
         let cause = format!("a constraint, a failure or a stopped resource keeps it from {}", lineup.names());
-        Hindrance::new(cause, with_pacemaker(lineup, Fix::from(Remedy::Why(id.clone())).without_keys()))
+        Hindrance::new(cause, with_pacemaker(lineup, Fix::from(Remedy::Why(id.clone()))))
     })
 }
 
