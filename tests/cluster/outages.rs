@@ -124,7 +124,7 @@ fn wait_for_three_votes(site: &Site) {
 fn two_survivors(site: &Site) {
     const SURVIVE: &str = "cluster survive ha-node-1 ha-node-3";
     site.lose_power(&[FIRST, THIRD]);
-    site.plan("cluster start ha-node-1 ha-node-3").refuses("web will not run").says(SURVIVE);
+    site.plan("cluster start ha-node-1 ha-node-3").refuses("web would not run").says(SURVIVE);
     survive_and_reunite(site, SURVIVE);
 }
 
@@ -162,8 +162,8 @@ fn survive_despite(site: &Site, tool: &str, attribute: &str) {
 
     let before = site.shell(FIRST, STORED);
     let fix = format!("env CIB_file=/var/lib/pacemaker/cib/cib.xml {tool} -n {attribute} -D");
-    site.plan("cluster survive ha-node-1").refuses("web will not run").says(&fix);
-    site.insist("cluster survive ha-node-1", &[SECOND]).refuses("web will not run");
+    site.plan("cluster survive ha-node-1").refuses("web would not run").says(&fix);
+    site.insist("cluster survive ha-node-1", &[SECOND]).refuses("web would not run");
     assert_eq!(site.shell(FIRST, STORED), before);
 
     site.shell(FIRST, &fix);
@@ -178,7 +178,7 @@ fn ticket(site: &Site) {
     site.lab.run(&["settle"]);
     site.plan("cluster stop").says("the stop drops the ticket site-a");
     site.stop().succeeds();
-    site.run("cluster start").exits_with(&[1]).says("web will not run").says("site-a");
+    site.run("cluster start").exits_with(&[1]).says("web would not run").says("site-a");
     assert_eq!(site.server(), None);
 }
 

@@ -154,7 +154,7 @@ fn drill_asks_after_its_fencing(lab: &Lab) {
     }
 
     let mut terminal = lab.hatui(&drill, 160, 100);
-    terminal.wait_for("will need a password or a code", 90);
+    terminal.wait_for("would need a password or a code", 90);
     terminal.wait("the prompt", 2 * LIMIT, |screen| screen.trim_end().ends_with("password:"));
     terminal.keys(PASSWORD);
     assert_eq!(terminal.wait_for_exit(240), 0, "{}", terminal.screen());

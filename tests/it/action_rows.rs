@@ -99,7 +99,7 @@ async fn details_are_one_key_away_also_after_the_rows_have_gone() {
 async fn trouble_opens_the_result_but_waits_for_one_who_types() {
     for is_typing in [false, true] {
         let session = &mut confirmed("f").await;
-        session.demo.with_sim(|sim| sim.break_operation("web-app", "ha-node-2", "start"));
+        session.demo.with_sim(|sim| sim.break_configuration(1, "web-app"));
         type_keys(session, if is_typing { ":node" } else { "" });
         session.until("the result", LIMIT, is_over).await;
         if is_typing {

@@ -96,7 +96,7 @@ async fn move_screens_match_goldens_from_menu_to_verdict() {
     let position = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
     assert!(position("stop web-app on ha-node-1") < position("demote store on ha-node-1"));
     assert!(position("demote store on ha-node-1") < position("promote store on ha-node-2"));
-    assert!(text.contains("Esc ▸[ Cancel ]") && text.contains("▲ web will be interrupted\n"), "{text}");
+    assert!(text.contains("Esc ▸[ Cancel ]") && text.contains("▲ web would be interrupted\n"), "{text}");
     assert!(keys.contains(&("Enter", "cancel")), "{keys:?}");
     session.press(&[Key::Tab]);
     assert!(action_page(&session.app).1.contains(&("Enter", "run")));
@@ -174,9 +174,9 @@ async fn previews_have_effect_places_and_undo_in_order_and_fold_their_commands()
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     for (command, danger, effect, place) in [
-        ("resource restart web", Danger::Confirm, "▲ web will be interrupted", "ha-node-1, restarted"),
+        ("resource restart web", Danger::Confirm, "▲ web would be interrupted", "ha-node-1, restarted"),
         ("resource stop web", Danger::Confirm, "▲ web stays stopped", "→  stopped"),
-        ("stonith fence ha-node-1", Danger::Name, "▲ web will be interrupted", "→  ha-node-2"),
+        ("stonith fence ha-node-1", Danger::Name, "▲ web would be interrupted", "→  ha-node-2"),
         ("resource delete store-fs", Danger::Name, "!! DATA LOSS !!", "→  stopped"),
         ("node standby ha-node-1 ha-node-2", Danger::Statement, "all services stop", "→  nowhere"),
     ] {

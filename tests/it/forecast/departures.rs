@@ -116,7 +116,7 @@ async fn promoted_role_stays_where_its_agent_raises_the_score() {
 async fn restart_of_a_promoted_instance_leaves_its_node_open() {
     let mut pair = three_nodes(&[[r#"id="db-before-db-ip" kind="Mandatory""#, r#"id="loose" kind="Optional""#]]).await;
     let preview = pair.preview("resource update db state=/run/db").await;
-    assert_has(&preview, &["the services on db will run on ha-node-1 or ha-node-2 or ha-node-3"]);
+    assert_has(&preview, &["the services on db would run on ha-node-1 or ha-node-2 or ha-node-3"]);
     assert_eq!(pair.json()["forecast"]["later"][0]["action"], "promote", "{preview}");
 }
 

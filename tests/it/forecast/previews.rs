@@ -263,7 +263,7 @@ async fn copies_that_start_together_leave_the_node_open() {
     let mut pair = Pair::start(WITH_FENCING).await;
     pair.run("resource stop store-clone").await;
 
-    assert_has(&pair.preview("resource start store-clone").await, &["will run on ha-node-1 or ha-node-2"]);
+    assert_has(&pair.preview("resource start store-clone").await, &["would run on ha-node-1 or ha-node-2"]);
     pair.confirm().await;
     pair.assert_outcome("done");
 }

@@ -36,7 +36,7 @@ async fn end_of_a_maintenance_waits_for_the_restart_that_an_edit_has_left() {
     pair.run("cluster maintenance on").await;
     pair.run("resource update web-ip ip=10.10.0.101").await;
 
-    assert_has(&pair.preview("cluster maintenance off").await, &["web will be interrupted"]);
+    assert_has(&pair.preview("cluster maintenance off").await, &["web would be interrupted"]);
     pair.confirm().await;
     assert_eq!(pair.json()["verdict"]["down"][0]["service"], "web-app", "{}", pair.page());
     assert!(pair.serves(0));

@@ -208,7 +208,7 @@ impl Site {
     }
 
     fn judge_fencings(&mut self, plan: &ActionPlan, earlier: usize) {
-        let phrases = ["the cluster will fence", "side effect on"];
+        let phrases = ["the cluster would fence", "side effect on"];
         let remarks = plan.remarks.iter().filter(|remark| remark.level > RemarkLevel::Note);
         let named = remarks.filter_map(|remark| phrases.iter().find_map(|phrase| remark.text.split_once(phrase)));
         let mut announced: Vec<_> = named.flat_map(|(_, rest)| nodes_in(rest)).collect();

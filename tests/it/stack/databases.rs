@@ -82,7 +82,7 @@ async fn crashed_old_primary_gets_only_corosync_and_is_not_fenced() {
     let mut session = stopped(AFTER_FAILOVER).await;
     let (text, names) = preview(&mut session, "cluster start").await;
     assert_eq!(names, "", "{text}");
-    assert_in_order(&text, &["db-clone will run on ha-node-2", "newest copy of db is on ha-node-2"]);
+    assert_in_order(&text, &["db-clone would run on ha-node-2", "newest copy of db is on ha-node-2"]);
     assert_in_order(&text, &["start Corosync on ha-node-1", "stop Corosync on ha-node-1", "let the services start"]);
     assert!(!text.contains("start Pacemaker on ha-node-1"), "{text}");
 
@@ -103,7 +103,7 @@ async fn start_after_a_clean_stop_needs_no_confirmation() {
     {
         let mut session = stopped(disks).await;
         let (text, names) = preview(&mut session, command).await;
-        assert_in_order(&text, &["db-clone will run on ha-node-3"]);
+        assert_in_order(&text, &["db-clone would run on ha-node-3"]);
         // A node that is left out is fenced.
         assert_eq!(names, if command == "cluster start" { "" } else { "ha-node-2" }, "{text}");
         assert!(!text.contains("stays stopped") && !text.contains("from a promotion"), "{text}");
@@ -115,7 +115,7 @@ async fn start_after_a_power_cut_without_a_failover_needs_no_confirmation() {
     let disks = [Disk("1000", CRASHED_STANDBY, 1), Disk("1001", CRASHED, 2), Disk("990", CRASHED_STANDBY, 2)];
     let (text, names) = preview(&mut after_power_cut("pgsqlms", disks, "abc").await, "cluster start").await;
     assert_eq!(names, "", "{text}");
-    assert_in_order(&text, &["db-clone will run on ha-node-2", "start Pacemaker on ha-node-2"]);
+    assert_in_order(&text, &["db-clone would run on ha-node-2", "start Pacemaker on ha-node-2"]);
 }
 
 #[tokio::test(start_paused = true)]

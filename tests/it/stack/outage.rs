@@ -47,12 +47,12 @@ async fn two_survivors_take_the_current_volume_first_and_the_doubtful_one_on_req
     let survive = "cluster survive ha-node-2 ha-node-3";
     assert_in_order(&enter(&mut session, "cluster start").await, &["refused", survive]);
     let start = enter(&mut session, "cluster start ha-node-2 ha-node-3").await;
-    assert_in_order(&start, &["web will not run: the copy of store on ha-node-2 waits for ha-node-1", survive]);
+    assert_in_order(&start, &["web would not run: the copy of store on ha-node-2 waits for ha-node-1", survive]);
 
     let preview = enter(&mut session, survive).await;
     assert_in_order(
         &preview,
-        &["web will not run", "possibly old", "nfs will run on", "files on ha-node-2 is current"],
+        &["web would not run", "possibly old", "nfs will run on", "files on ha-node-2 is current"],
     );
     assert!(!preview.contains("--force") && !preview.contains("Lost:"), "{preview}");
     assert_in_order(&preview, &example_of_the_manual(survive));
@@ -124,7 +124,7 @@ async fn survivor_that_would_start_nothing_is_refused_with_a_fix_that_works() {
         complete(&mut session, before).await;
         faults(&mut session, "KBCa").await;
         let refusal = enter(&mut session, "cluster survive ha-node-1").await;
-        assert_in_order(&refusal, &["refused", "web will not run", cause]);
+        assert_in_order(&refusal, &["refused", "web would not run", cause]);
         let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { unreachable!() };
         let fix =
             refusal.reasons[0].fix.as_ref().unwrap().to_string().split_once("on ha-node-1: env ").unwrap().1.to_owned();

@@ -28,7 +28,7 @@ async fn start_of_a_node_warns_of_a_service_that_stays_down() {
         "true",
     ]));
     pass(&mut session, 15).await;
-    assert_in_order(&enter(&mut session, "cluster start ha-node-2").await, &["web will not run"]);
+    assert_in_order(&enter(&mut session, "cluster start ha-node-2").await, &["web would not run"]);
     session.run_until_verdict("the start").await;
     assert_in_order(&shown(&session.app), &["done, with warnings", "still down:", "web"]);
 }

@@ -9,7 +9,7 @@ from .nodes import JOB
 from .state import Placement
 
 INTERRUPTING = ("stop", "demote", "move", "migrate", "restart", "recover", "re-promote")
-EITHER_NODE = re.compile(r"will run on \S+ or ")
+EITHER_NODE = re.compile(r"would run on \S+ or ")
 LOSS = re.compile(r"\b(lost|loses?|discard\w*|old|given up)\b")
 
 

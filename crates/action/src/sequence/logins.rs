@@ -15,7 +15,7 @@ pub(crate) fn announcement(situation: Situation<'_>, may_reboot: &[NodeName]) ->
     if nodes.is_empty() {
         return Ok(None);
     }
-    let text = format!("after a reboot, the login to {nodes} will need a password or a code");
+    let text = format!("after a reboot, the login to {nodes} would need a password or a code");
     if cluster.has_terminal() {
         return Ok(Some(format!("{text}: stay at the terminal")));
     }

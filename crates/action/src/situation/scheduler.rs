@@ -54,7 +54,7 @@ impl<'a> Situation<'a> {
             return None;
         }
         if self.cluster.is_recorded() || self.command_node(&unlike).is_none() {
-            return Some(format!("not checked with the Pacemaker of {}, which will decide", dc.name));
+            return Some(format!("not checked with the Pacemaker of {}, which would decide", dc.name));
         }
         let mut rivals =
             self.active_members().filter(|own| unlike.contains(&&own.name) && !leaving.contains(&own.name));

@@ -256,7 +256,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     draft.remark(
         RemarkLevel::Warn,
         RemarkMessage::lost_data(format!(
-            "if {node} is still running, services will run on two nodes and destroy data"
+            "if {node} is still running, services would run on two nodes and destroy data"
         )),
         Fix::advice("check its power on site, or switch it off by hand"),
     );

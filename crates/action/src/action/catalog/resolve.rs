@@ -241,7 +241,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
         ),
     }
     if replica.is_primary(discard) {
-        draft.warn(format!("{discard} is Primary: any further writes to it will be lost too"));
+        draft.warn(format!("{discard} is Primary: any further writes to it would be lost too"));
     }
     draft.warn(format!("{name}: redundancy reduced until the resync is finished"));
 }

@@ -65,10 +65,10 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     remarks.extend(moving.map(|(_, text)| Remark::new(RemarkLevel::Note, text.as_str())));
     for (id, nodes) in &forecast.rivals {
         if nodes.iter().any(|node| PlacedPrimitive::new(id, node).is_promoted_in(&forecast.placements)) {
-            let text = format!("the services on {id} will run on {}: the faster copy can win", joined(nodes, " or "));
+            let text = format!("the services on {id} would run on {}: the faster copy can win", joined(nodes, " or "));
             remarks.push(Remark::new(RemarkLevel::Note, text));
         } else if let Some(remote) = nodes.iter().find(|node| forecast.fenced.contains(*node)) {
-            let text = format!("{id} will run on {remote} or another node: it moves only if reconnecting fails");
+            let text = format!("{id} would run on {remote} or another node: it moves only if reconnecting fails");
             remarks.push(Remark::new(RemarkLevel::Note, text));
         }
     }

@@ -144,9 +144,9 @@ impl Preview {
             match last_downtime(&parts).filter(|_| moves) {
                 Some(downtime) => format!("{} down {}", root.id(), downtime.about()),
                 None if root.shape() == ServiceShape::Clone => {
-                    format!("{} will be interrupted on all nodes", root.id())
+                    format!("{} would be interrupted on all nodes", root.id())
                 }
-                None => format!("{} will be interrupted", root.id()),
+                None => format!("{} would be interrupted", root.id()),
             }
         };
         let texts: Vec<String> = services.iter().map(text).collect();
@@ -210,11 +210,11 @@ impl Preview {
         let mut later = deferred_interruption(plan, situation).into_iter().chain(after_reboot(plan, situation));
         let deferred = later.find(|line| line.level == SummaryLevel::Interruption);
         if let Some(service) = stopped.next() {
-            services.refuted(format!("{service} will be interrupted"))
+            services.refuted(format!("{service} would be interrupted"))
         } else if let Some(line) = deferred {
             services.refuted(line.description)
         } else if matches!(plan.intent, Intent::Refresh(_)) {
-            services.not_checked("no forecast knows what the probes will find")
+            services.not_checked("no forecast knows what the probes would find")
         } else if let Some(why) = forecast.doubt() {
             services.not_checked("further changes unknown").because(why)
         } else if let Some(doubt) = situation.scheduler_doubt(plan.intent.leaving()) {

@@ -177,7 +177,7 @@ pub(super) fn lost_needs(deleted: &[ResourceId], old: &CibDocument, new: &CibDoc
         let names: Vec<_> =
             services.iter().map(ToString::to_string).filter(|id| remaining.contains_key(id.as_str())).collect();
         if !names.is_empty() {
-            let message = format!("{} needed {}, and will start without it", list(&names), needed.id());
+            let message = format!("{} needed {}, and would start without it", list(&names), needed.id());
             warnings.push(
                 Remark::new(RemarkLevel::Warn, message).help(Fix::advice("first stop or delete what cannot run alone")),
             );

@@ -67,7 +67,7 @@ impl<'a> Lineup<'a> {
                 && situation.status().is_some_and(|status| status.dc.name().is_some())
         }) {
             let fix = fix!["wait for its fencing; or, if nothing runs there: ", own!["stonith", "confirm", node]];
-            draft.remark(RemarkLevel::Raise, format!("the cluster will fence {node}: it is UNCLEAN"), fix);
+            draft.remark(RemarkLevel::Raise, format!("the cluster would fence {node}: it is UNCLEAN"), fix);
         }
         let first = winner::choose(&CibOwner::all(&nodes), is_active)?;
         // A node that only joins a cluster at work is judged by the status, as any other action is.

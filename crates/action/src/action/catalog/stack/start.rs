@@ -172,7 +172,7 @@ fn check_absent(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) -> Vec<String> {
     }
     let message = if lineup.cib().fencing.is_enabled {
         conditions.push(format!("the fencing of {absent} succeeds"));
-        format!("the cluster will fence {absent}")
+        format!("the cluster would fence {absent}")
     } else {
         format!("fencing is disabled: if {absent} runs, the services run twice")
     };

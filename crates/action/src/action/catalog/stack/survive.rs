@@ -258,7 +258,7 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
     let has_fencing = lineup.cib().fencing.is_enabled;
     if fences_by_itself(lineup) {
         let message = format!(
-            "the cluster will fence {} as soon as Pacemaker runs, which can power a node on",
+            "the cluster would fence {} as soon as Pacemaker runs, which can power a node on",
             list(&lineup.absent)
         );
         draft.remark(RemarkLevel::Warn, message, Fix::advice("unplug a node that must stay off"));
@@ -277,7 +277,7 @@ fn fence_the_dead<'a>(draft: &mut PlanDraft<'_>, lineup: &Lineup<'a>) -> Vec<&'a
                 lineup.leader.node,
                 quoted(node)
             );
-            draft.remark(RemarkLevel::Note, format!("the cluster will fence {node} by SBD"), Fix::advice(fix));
+            draft.remark(RemarkLevel::Note, format!("the cluster would fence {node} by SBD"), Fix::advice(fix));
             (FenceAction::Off, format!("fence {node} by SBD"))
         } else {
             let message = RemarkMessage::lost_data(format!(

@@ -89,12 +89,12 @@ impl<'a> Prospect<'a> {
     ) {
         for service in self.services(lineup).into_iter().filter(|service| service.serving_nodes().is_empty()) {
             let hindrance = causes::of_service(service, lineup, volumes);
-            draft.remark(level, format!("{} will not run: {}", service.id(), hindrance.cause), hindrance.fix);
+            draft.remark(level, format!("{} would not run: {}", service.id(), hindrance.cause), hindrance.fix);
         }
         if self.0.is_err() {
             let of_volumes = volumes.iter().filter_map(|volume| causes::of_volume(volume, lineup));
             for hindrance in causes::of_cluster(lineup).into_iter().chain(of_volumes) {
-                draft.remark(level, format!("services will not run: {}", hindrance.cause), hindrance.fix);
+                draft.remark(level, format!("services would not run: {}", hindrance.cause), hindrance.fix);
             }
         }
     }
@@ -112,7 +112,7 @@ impl<'a> Prospect<'a> {
                 if !forecast.fenced.is_empty() {
                     draft.remark(
                         RemarkLevel::Raise,
-                        format!("the cluster will fence {}", names(&forecast.fenced)),
+                        format!("the cluster would fence {}", names(&forecast.fenced)),
                         Fix::default(),
                     );
                 }
@@ -128,7 +128,7 @@ impl<'a> Prospect<'a> {
                 StackState::ServicesUp(running.iter().map(|service| service.id().clone()).collect())
             }
             Err(why) => {
-                draft.warn(format!("unknown which services will run: {why}"));
+                draft.warn(format!("unknown which services would run: {why}"));
                 if causes::of_cluster(lineup).is_some() {
                     StackState::ServicesUp(Vec::new())
                 } else {
@@ -178,5 +178,5 @@ fn will_run(service: &Item, volumes: &[StartingVolume<'_>], conditions: &[String
         conditions.push("its agent promotes it".to_owned());
     }
     let condition = if conditions.is_empty() { String::new() } else { format!(", if {}", conditions.join(" and ")) };
-    Remark::new(RemarkLevel::Note, format!("{} will run on {}{condition}", service.id(), places(service, volumes)))
+    Remark::new(RemarkLevel::Note, format!("{} would run on {}{condition}", service.id(), places(service, volumes)))
 }
