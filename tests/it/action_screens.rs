@@ -58,6 +58,7 @@ async fn expect_verdict(session: &mut Session, outcome: &Outcome) {
     session.until("the verdict", 10 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
     assert_eq!(verdict.outcome, *outcome, "{verdict:?}");
+    session.open_action();
 }
 
 /// The text and the keys of the page of the action.
@@ -133,6 +134,7 @@ async fn preview_scrolls_by_letter_keys_and_resets_on_confirm() {
     session.press(&keys("@jjj"));
     session.press(&[Key::Tab, Key::Enter]);
     assert!(matches!(stage(&session.app), Some(Stage::Running { .. })), "not confirmed");
+    session.open_action();
     assert_eq!(scrolled(&session.app), 0);
 }
 

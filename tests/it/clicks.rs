@@ -75,7 +75,7 @@ async fn each_key_that_a_page_draws_takes_a_click() {
 #[tokio::test(start_paused = true)]
 async fn buttons_cancel_and_run_a_preview_once_it_was_drawn() {
     let session = &mut first_screen().await;
-    click(session, "f move");
+    click(session, "f fail over");
     expect(session, "", "[ Run it ]").await;
     a_moment(session).await;
     let run = place_of(&rows(session).join("\n"), "[ Run it ]");

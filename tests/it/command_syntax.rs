@@ -51,6 +51,7 @@ fn table() -> Vec<(&'static str, Intent)> {
         ("Resource Move web ha-node-2", move_to("web", "ha-node-2")),
         ("resource promote store-clone ha-node-2", move_to("store-clone", "ha-node-2")),
         ("promote store-clone on ha-node-2", move_to("store-clone", "ha-node-2")),
+        ("move web", move_to("web", "ha-node-2")),
         ("failover web", move_to("web", "ha-node-2")),
         ("failover web to ha-node-2", move_to("web", "ha-node-2")),
         (

@@ -148,7 +148,7 @@ async fn the_first_screen_has_five_panes_the_service_and_its_keys() {
     let open: Vec<Pane> = ui::layout((80, 24), &session.app).panes.iter().map(|area| area.pane).collect();
     assert_eq!(open, [Pane::Nodes, Pane::Resources, Pane::Replication, Pane::Quorum, Pane::Findings]);
     assert!(screen[0].contains("web on ha-node-1, spare: ha-node-2"), "{screen:#?}");
-    assert!(screen[23].contains("f move web  p move primary  F fence"), "{screen:#?}");
+    assert!(screen[23].contains("f fail over web  p promote  F fence"), "{screen:#?}");
 
     type_keys(session, "f");
     session.run_action("the move").await;

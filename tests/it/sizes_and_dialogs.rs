@@ -73,9 +73,10 @@ async fn cluster_stays_in_view_from_the_preview_to_the_result() {
     assert_shows(&screen(session, 120, 35), &["Run it", "1 Nodes", "ha-node-1 Primary"]);
 
     type_keys(session, "y");
-    assert_shows(&screen(session, 120, 35), &["Step 1 of", "ha-node-1 Primary"]);
+    assert_shows(&screen(session, 120, 35), &["moving web to ha-node-2", "ha-node-1 Primary"]);
 
     session.until("the result", LIMIT, is_over).await;
+    type_keys(session, "a");
     assert_shows(&screen(session, 120, 35), &["web down", "taking over", "1 Nodes", "3 Replication"]);
 }
 

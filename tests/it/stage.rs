@@ -179,9 +179,12 @@ async fn running_action_shows_the_stage_with_its_commands_one_key_away() {
     let mut session = checked("two-nodes").await;
     session.press(&[Key::Char('s')]);
     session.confirm("the standby").await;
+    session.open_action();
     let stage = text(&mut session);
     assert!(
-        stage.contains("@ commands") && stage.contains("standby ha-node-1") && !stage.contains("crm_standby"),
+        stage.contains("@ commands")
+            && stage.contains("putting ha-node-1 in standby")
+            && !stage.contains("crm_standby"),
         "{stage}"
     );
     session.press(&[Key::Char('a')]);

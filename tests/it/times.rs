@@ -67,7 +67,11 @@ async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
 async fn an_outage_has_the_same_phases_in_a_later_session() {
     let page = |app: &App| {
         let page = hatui_app::app::pages::page(app, &Overlay::Times { scroll: 0 }, 120).unwrap();
-        page.lines.iter().map(hatui_app::text::Line::text).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
+        page.lines
+            .iter()
+            .map(hatui_app::text::Line::text)
+            .filter(|line| line.contains(['█', '▓', '→']))
+            .collect::<Vec<_>>()
     };
     let folder = Folder(TempFolder::new("times"));
     let mut session = Session::start("two-nodes").await;
@@ -121,7 +125,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
     begin(&mut session, &move_to("ha-node-2")).await;
     let planned = |app: &App| {
         let label = app.planned_downtime();
-        label.is_some_and(|label| label.starts_with("web down ") && label.ends_with(" s: move web to ha-node-2"))
+        label.is_some_and(|label| label.starts_with("web down ") && label.ends_with(" s: moving web to ha-node-2"))
     };
     session.until("the planned downtime", MINUTE, planned).await;
     let over = |app: &App| {

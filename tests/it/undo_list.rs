@@ -68,6 +68,7 @@ async fn later_session_lists_actions_and_edits_and_undoes_each_after_a_preview()
     session.press(&[Key::Enter]);
     assert!(preview(&mut session).await.contains("move web to ha-node-1"));
     session.run_action("the move back").await;
+    open_list(&mut session).await;
     session.press(&[Key::Down, Key::Down, Key::Enter]);
     let undo = preview(&mut session).await;
     assert!(undo.contains("undo resource create db") && !undo.contains("passes over"), "{undo}");
@@ -122,7 +123,8 @@ async fn constraint_of_a_killed_move_is_listed_and_removed() {
     assert!(shown.lines().next().unwrap().ends_with("left over") && shown.contains("ha-node-2: sent"), "{shown}");
     session.press(&[Key::Enter]);
     session.run_action("the removal").await;
-    assert!(session.app.session.journal_entries().is_empty() && !list(&session.app).contains("left over"));
+    let shown = open_list(&mut session).await;
+    assert!(session.app.session.journal_entries().is_empty() && !shown.contains("left over"));
 }
 
 #[tokio::test(start_paused = true)]

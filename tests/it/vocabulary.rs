@@ -241,3 +241,20 @@ fn no_string_below_the_screen_spells_a_command_of_hatui() {
     found.sort();
     assert_eq!(found, SPELLED_COMMANDS, "name a command with own![…], shell![…] or a Remedy");
 }
+
+#[test]
+fn no_forecast_says_will() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let future = Regex::new(r#"(?m)^[^/\n]*"[^"\n]*\bwill\b.*"#).unwrap();
+    let mut folders = ["forecast", "action/catalog", "action/review", "edit"]
+        .map(|name| root.join("crates/action/src").join(name))
+        .to_vec();
+    while let Some(folder) = folders.pop() {
+        for path in folder.read_dir().unwrap().map(|entry| entry.unwrap().path()) {
+            match std::fs::read_to_string(&path) {
+                Ok(code) => assert_eq!(future.find(&code).map(|line| line.as_str()), None, "{}", path.display()),
+                Err(_) => folders.push(path),
+            }
+        }
+    }
+}

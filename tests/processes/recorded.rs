@@ -363,7 +363,8 @@ fn restart_of_all_instances_of_a_clone_is_announced() {
         // Without the digest of its empty parameters, a resource counts as changed.
         let cib = cib.replace("exit-reason=", "op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' exit-reason=");
         let preview = run_on(&Home::new("recorded-clones"), &cib, "plan|node|online|b").out;
-        for text in ["app-clone would be interrupted on all nodes", "set interleave=true on app-clone", "a, restarted"] {
+        for text in ["app-clone would be interrupted on all nodes", "set interleave=true on app-clone", "a, restarted"]
+        {
             assert_eq!(preview.contains(text), !interleave, "{text}: {preview}");
         }
     }

@@ -127,8 +127,7 @@ fn json_of_why_has_the_split_brain_and_the_lack() {
 #[test]
 fn status_what_if_and_preview_agree_that_a_split_brain_loses_data() {
     let home = Home::new("old-copy");
-    let loss =
-        "data would be lost, because store is promoted on ha-node-2, whose copy lacks the last writes of ha-node-1";
+    let loss = "data would be lost, because store would be promoted on ha-node-2, whose copy lacks the last writes of ha-node-1";
     for call in ["status", "what-if|node-down|ha-node-1", "what-if|reboot|ha-node-1", "plan|node|standby|ha-node-1"] {
         let output = hatui(&home, &format!("{call}|--demo|split-brain"));
         let text = output.out.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -66,7 +66,7 @@ pub(super) async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {
 async fn promotion_of_an_old_copy_is_confirmed_by_name() {
     let mut pair = with_only_an_old_copy(WITHOUT_FENCING).await;
     let preview = pair.preview("node online ha-node-2").await;
-    assert_has(&preview, &["store is promoted on ha-node-2, whose copy may lack", "cluster start ha-node-1"]);
+    assert_has(&preview, &["store would be promoted on ha-node-2, whose copy may lack", "cluster start ha-node-1"]);
     assert_eq!(pair.json()["confirm"], "data-loss:store");
 
     assert_has(&pair.confirm().await, &["!! DATA LOSS !! as confirmed"]);

@@ -52,7 +52,7 @@ async fn two_survivors_take_the_current_volume_first_and_the_doubtful_one_on_req
     let preview = enter(&mut session, survive).await;
     assert_in_order(
         &preview,
-        &["web would not run", "possibly old", "nfs will run on", "files on ha-node-2 is current"],
+        &["web would not run", "possibly old", "nfs would run on", "files on ha-node-2 is current"],
     );
     assert!(!preview.contains("--force") && !preview.contains("Lost:"), "{preview}");
     assert_in_order(&preview, &example_of_the_manual(survive));

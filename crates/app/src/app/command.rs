@@ -305,26 +305,35 @@ impl Command {
 
 /// The key that offers a remedy while its subject is selected.
 pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
-    KeyPage::Any.key_name(match remedy {
-        Remedy::Cleanup(_) | Remedy::CleanupOn { .. } | Remedy::CleanupNode => Command::Cleanup,
-        Remedy::Start(_) | Remedy::Manage(_) => Command::StartStop,
-        Remedy::EndResourceMaintenance(_) | Remedy::EndNodeMaintenance(_) | Remedy::EndClusterMaintenance => {
-            Command::Maintenance
-        }
-        Remedy::Clear(_) | Remedy::RemoveConstraint(_) => Command::Unmove,
-        Remedy::Online(_) => Command::Standby,
-        Remedy::Fence(_) | Remedy::ConfirmOff(_) => Command::Fence,
-        Remedy::StartCluster | Remedy::Survive | Remedy::SurviveOn(_) => Command::Stack,
-        Remedy::Resolve(_) => Command::Compare,
-        Remedy::Edit(_) | Remedy::Complete => Command::Edit,
-        Remedy::Why(_) => Command::Why,
-        Remedy::Logs(_) => Command::Logs,
-        Remedy::WhatIfLost(_) => Command::Matrix,
-        Remedy::LogIn(_) => Command::LogIn,
-        Remedy::PerNodeView => Command::PerNode,
-        Remedy::RawOutput => Command::Raw,
-        Remedy::Action(_) | Remedy::Shell(_) | Remedy::Refresh(_) | Remedy::Watch(_) | Remedy::Pane(_) => return None,
-    })
+    KeyPage::Any.key_name(Command::of_remedy(remedy)?)
+}
+
+impl Command {
+    /// The command that offers a remedy while its subject is selected.
+    pub(super) fn of_remedy(remedy: &Remedy) -> Option<Self> {
+        Some(match remedy {
+            Remedy::Cleanup(_) | Remedy::CleanupOn { .. } | Remedy::CleanupNode => Self::Cleanup,
+            Remedy::Start(_) | Remedy::Manage(_) => Self::StartStop,
+            Remedy::EndResourceMaintenance(_) | Remedy::EndNodeMaintenance(_) | Remedy::EndClusterMaintenance => {
+                Self::Maintenance
+            }
+            Remedy::Clear(_) | Remedy::RemoveConstraint(_) => Self::Unmove,
+            Remedy::Online(_) => Self::Standby,
+            Remedy::Fence(_) | Remedy::ConfirmOff(_) => Self::Fence,
+            Remedy::StartCluster | Remedy::Survive | Remedy::SurviveOn(_) => Self::Stack,
+            Remedy::Resolve(_) => Self::Compare,
+            Remedy::Edit(_) | Remedy::Complete => Self::Edit,
+            Remedy::Why(_) => Self::Why,
+            Remedy::Logs(_) => Self::Logs,
+            Remedy::WhatIfLost(_) => Self::Matrix,
+            Remedy::LogIn(_) => Self::LogIn,
+            Remedy::PerNodeView => Self::PerNode,
+            Remedy::RawOutput => Self::Raw,
+            Remedy::Action(_) | Remedy::Shell(_) | Remedy::Refresh(_) | Remedy::Watch(_) | Remedy::Pane(_) => {
+                return None;
+            }
+        })
+    }
 }
 
 impl Key {

@@ -67,7 +67,7 @@ impl Execution {
 
 fn harm(settled: &Settled, situation: Situation<'_>) -> Option<String> {
     if let Some(old) = settled.forecast.old_copies.first() {
-        return Some(format!("without it, {old}"));
+        return Some(format!("without it, {}", old.forecast()));
     }
 
     let preview = Preview::of(settled.output.clone());

@@ -38,8 +38,10 @@ pub(crate) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation
 
 pub(crate) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
     let cause = match situation.cluster.discarding_policy(&old.name) {
-        Some(policy) => format!("{old}. When they connect, DRBD can discard the changes of one copy ({policy})"),
-        None => old.to_string(),
+        Some(policy) => {
+            format!("{}. When they connect, DRBD can discard the changes of one copy ({policy})", old.forecast())
+        }
+        None => old.forecast(),
     };
     Remark::lost_writes(&old.name, old.is_certain, &cause).help(way_to_newer_copy(&old.name, &old.newer, situation))
 }

@@ -332,9 +332,19 @@ impl fmt::Display for ForeseenFailure {
     }
 }
 
-impl fmt::Display for OldCopy {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl OldCopy {
+    /// Its promotion as a forecast.
+    pub(crate) fn forecast(&self) -> String {
+        self.promotion("would be")
+    }
+
+    /// Its promotion as a fact.
+    pub fn fact(&self) -> String {
+        self.promotion("is")
+    }
+
+    fn promotion(&self, verb: &str) -> String {
         let lacks = if self.is_certain { "lacks" } else { "may lack" };
-        write!(f, "{} is promoted on {}, whose copy {lacks} the last writes of {}", self.name, self.node, self.newer)
+        format!("{} {verb} promoted on {}, whose copy {lacks} the last writes of {}", self.name, self.node, self.newer)
     }
 }

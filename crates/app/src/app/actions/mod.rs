@@ -1,6 +1,7 @@
 //! The action on the screen: what a key offers, the keys of its page, and what the header and the footer say of it.
 
 mod clipboard;
+mod fix_keys;
 mod headline;
 mod keys;
 mod offers;

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use crate::action::Outcome;
 use crate::app::App;
 use crate::app::command::{Command, KeyPage};
 use crate::app::pages::is_part_of_rolling;
@@ -24,9 +25,9 @@ impl App {
 
     pub(in crate::app) fn action_in_rows(&self) -> Option<&CurrentAction> {
         let current = self.session.actions.current()?;
-        let is_shown = match current.stage {
+        let is_shown = match &current.stage {
             Stage::Running { .. } => true,
-            Stage::Over { .. } => !(has_ended_well(current) && self.is_result_old()),
+            Stage::Over { verdict, .. } => verdict.outcome != Outcome::Done || !self.is_result_old(),
             Stage::Refused { .. } | Stage::Previewing { .. } | Stage::Ready { .. } => false,
         };
         (is_shown && (!self.screen.shows_action() || self.is_action_on_stage())).then_some(current)

@@ -13,7 +13,7 @@ use Command::*;
 pub const KEYS: &[PageKeys] = &[
     // The keys, the command, its name in the palette, and what it does.
     on(KeyPage::Any, &[
-        action(&[Char('f')], Failover, "fail-over", "fail over: move the selection to another node").footer("fail over"),
+        action(&[Char('f')], Failover, "fail-over", "move the selected resources to another node").footer("fail over"),
         action(&[Char('p')], Promote, "promote-here", "promote the copy on another node").footer("promote"),
         action(&[Char('F')], Fence, "fence-node", "fence a node, or power it on").footer("fence"),
         action(&[Char('s')], Standby, "standby-node", "put nodes in standby, or back online").footer("standby"),

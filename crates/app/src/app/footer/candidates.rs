@@ -99,12 +99,31 @@ impl App {
 
     /// Fail over, promote and fence. They suit each selection, because they ask for a target if it is none.
     pub(super) fn main_candidates(&self) -> Vec<FooterKey> {
+        let mut keys = Vec::new();
         // In a split brain the service must not move before the copies are compared.
-        if self.has_split_brain() {
-            return vec![FENCE_NODE];
+        if !self.has_split_brain() {
+            let has_target = !self.offers(Command::Failover).is_empty();
+            let is_pointless = has_target && self.targets().iter().all(|target| self.is_off(target));
+            keys.extend((!is_pointless).then_some(FooterKey { has_target, ..FAILOVER }));
+            keys.push(PROMOTE);
         }
-        let has_target = self.selects_target_of(Command::Failover);
-        vec![FooterKey { has_target, ..FAILOVER }, PROMOTE, FENCE_NODE]
+        keys.extend((!self.would_fence_survivor()).then_some(FENCE_NODE));
+        keys
+    }
+
+    /// Whether a row is a node or a resource from which nothing can fail over.
+    fn is_off(&self, subject: &Subject) -> bool {
+        match subject {
+            Subject::Node(node) => !self.is_online(node) || self.is_lost(node),
+            _ => self.resource_of(subject).is_some_and(|(root, _)| root.primitives().all(|part| part.on.is_empty())),
+        }
+    }
+
+    /// While a node is lost, "fence" reads as advice, and must not lead to another node.
+    fn would_fence_survivor(&self) -> bool {
+        let is_survivor = |target: &Subject| matches!(target, Subject::Node(node) if !self.is_lost(node));
+        self.cluster().state().nodes.iter().any(|row| self.is_lost(&row.name))
+            && self.targets_of(Command::Fence).iter().any(is_survivor)
     }
 
     /// The keys that the state of the session or of the whole cluster calls for.

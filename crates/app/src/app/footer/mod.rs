@@ -12,7 +12,7 @@ use crate::action::intent::Intent;
 pub(super) use planned::PlannedActions;
 
 /// The number of actions of one key that are planned. A node can have hundreds of clones to promote.
-const MAX_PLANS: usize = 4;
+const MAX_PLANS: usize = 16;
 
 /// A key with its purpose in the present state.
 #[derive(Debug, Clone, Copy)]

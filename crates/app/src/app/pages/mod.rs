@@ -38,8 +38,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
     match overlay {
         Overlay::Help { .. } => Some(help::page(app, &context, width)),
         Overlay::Details { subject, .. } => {
-            let drbd = subject.replica().and_then(|name| app.session.drbd_settings(name));
-            let mut page = details::page(&context, subject, app.session.live().cib(), drbd, width);
+            let mut page = details::page(app, &context, subject, width);
             page.keys = details::keys(app, subject);
             if let super::Subject::Finding(key) = subject {
                 page.lines.extend(action::clear_preview(&app.session, key, width));

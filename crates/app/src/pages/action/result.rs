@@ -162,7 +162,7 @@ pub(super) fn durations(
     }
 
     if let Some(old) = plan.forecast.as_ref().and_then(|forecast| forecast.old_copies.first()).filter(|_| is_done) {
-        line = line.then("; ").and(Tone::Differs, DATA_LOSS).then(format!(" as confirmed: {old}"));
+        line = line.then("; ").and(Tone::Differs, DATA_LOSS).then(format!(" as confirmed: {}", old.fact()));
     }
     line
 }

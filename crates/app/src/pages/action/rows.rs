@@ -13,7 +13,7 @@ use crate::text::{Line, Shortener, Tone};
 /// The columns that the name of an action keeps in a narrow row.
 const MIN_NAME_WIDTH: usize = 20;
 
-/// A step that gets fewer columns than this says nothing.
+/// A step that gets fewer columns than this is left out.
 const MIN_STEP_WIDTH: usize = 12;
 
 /// Whether an action has ended, and its result has nothing that the user must read.

@@ -226,7 +226,7 @@ impl Fix {
             // The key for logins needs no selection, and works on the page of an action too.
             Some(key) if !self.avoids_keys || matches!(own, Remedy::LogIn(_)) => {
                 // The words before a page say what to look for there.
-                let is_explained = index > 0 && !own.changes_cluster();
+                let is_explained = index > 0 && (!own.changes_cluster() || matches!(own, Remedy::Resolve(_)));
                 Some(if is_explained { format!("press {key}") } else { format!("press {key} to {}", own.purpose()) })
             }
             _ => own.in_palette(),

@@ -1,13 +1,14 @@
 //! Details of a finding: meaning, fix, sources.
 
 use super::{Line, PageBuilder, PageContext, Tone};
-use crate::model::{FindingKey, GroupRelation, Remedy, View};
+use crate::app::App;
+use crate::model::{FindingKey, GroupRelation, View};
 use crate::pages::explanation::entry_line;
 use crate::text::clock::span;
 use crate::text::labels::severity_tone;
 
 /// Writes the details of a finding.
-pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder) {
+pub(super) fn write(app: &App, context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder) {
     let Some(finding) = context.cluster.findings().iter().find(|finding| finding.key == *key) else {
         page.put(Line::of(Tone::Good, format!("{} {}: no longer a problem", key.rule.id(), key.subject)));
         return;
@@ -22,12 +23,7 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
     if !finding.steps.is_empty() {
         page.heading("Fix:");
     }
-    // The key of an edit has one change to make.
-    let has_key = |remedy: &Remedy| match remedy {
-        Remedy::Edit(change) => !finding.is_completable() && finding.edit() == Some(change),
-        _ => true,
-    };
-    for line in &finding.fix_with_keys(has_key) {
+    for line in &finding.fix_with_keys(|remedy| app.has_key_for(remedy)) {
         page.item(2, Line::of(Tone::Accent, line.as_str()));
     }
     relations(context, key, page);

@@ -1,8 +1,7 @@
 //! Details pages: all data on one subject, with source and age.
 
 use crate::app::{App, Subject};
-use crate::model::tools::cib::CibReading;
-use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Topic};
+use crate::model::{FactKey, Finding, Freshness, Topic};
 use crate::text::labels::severity_tone;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone, labels};
 
@@ -27,13 +26,9 @@ pub(super) fn keys(app: &App, subject: &Subject) -> &'static [(&'static str, &'s
 }
 
 /// The page of a subject: for a resource with its parameters, for replication with its configuration, once they are read.
-pub(super) fn page(
-    context: &PageContext<'_>,
-    subject: &Subject,
-    cib: &CibReading,
-    drbd: Option<&DrbdSettings>,
-    width: usize,
-) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, subject: &Subject, width: usize) -> Page {
+    let cib = app.session.live().cib();
+    let drbd = subject.replica().and_then(|name| app.session.drbd_settings(name));
     let mut page = PageBuilder::new(width);
     if let Some(set) = subject.database(context.cluster) {
         replication::write_database(context, set, &mut page);
@@ -49,7 +44,7 @@ pub(super) fn page(
         Subject::Partition(at) => quorum::partition(context, *at, &mut page),
         Subject::Link(number, a, b) => link::write(context, *number, a, b, &mut page),
         Subject::Happening(at) => log_event::write(context, *at, &mut page),
-        Subject::Finding(key) => finding::write(context, key, &mut page),
+        Subject::Finding(key) => finding::write(app, context, key, &mut page),
     }
     Page { title: title(subject), lines: page.into_lines(), fixed: 0, keys: &[] }
 }
