@@ -108,7 +108,7 @@ fn restart_starts_its_service_while_the_terminal_takes_no_output() {
             std::thread::sleep(Duration::from_millis(50));
         }
         set_flow(&terminal, Action::OOn);
-        terminal.wait_for("restarted web in", 60);
+        terminal.wait_for("restart web: done", 60);
     }
 }
 

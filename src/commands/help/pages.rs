@@ -46,7 +46,7 @@ pub(super) fn first_screen(root: &Command) -> String {
 
 /// Replaces clap's list of the subcommands with all commands by task.
 pub(super) fn with_tasks(root: Command) -> Command {
-    let examples = ["hatui demo", "hatui connect root@ha-node-1", "hatui failover web", "hatui resource move -h"];
+    let examples = ["hatui demo", "hatui connect root@ha-node-1", "hatui resource move web", "hatui resource move -h"];
     let template = paragraphs([
         "{about}".to_owned(),
         format!("{} {USAGE}", heading("Usage")),

@@ -107,7 +107,8 @@ pub fn nearest(command: &str) -> Option<String> {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let distance = strsim::levenshtein(&own, name);
         let limit = if completed.is_none() { 2 } else { usize::from(name.starts_with(&beginning)) };
-        (distance <= limit).then_some((distance, usage))
+        // Two edits make `move` of many other words.
+        (distance <= limit && 2 * distance < name.len()).then_some((distance, usage))
     });
     let closest = near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage);
     closest.or_else(|| Some(completed?.usage())).or_else(|| usage_with(typed.first()?))
