@@ -66,7 +66,7 @@ fn y_and_enter_run_a_preview_that_quick_keys_have_opened() {
     terminal.wait_for("Run it", 60);
     terminal.wait_for_stable_screen();
     terminal.deliberate_keys("y\r");
-    terminal.wait("the result", std::time::Duration::from_mins(1), hatui_test_harness::operator::has_good_result);
+    terminal.wait("the result", Duration::from_mins(1), hatui_test_harness::operator::has_good_result);
 }
 
 #[test]
@@ -108,7 +108,9 @@ fn restart_starts_its_service_while_the_terminal_takes_no_output() {
             std::thread::sleep(Duration::from_millis(50));
         }
         set_flow(&terminal, Action::OOn);
-        terminal.wait_for("restart web: done", 60);
+        terminal.wait("the result", Duration::from_mins(1), |screen| {
+            ["restart web: done", "● restarted web in"].iter().any(|result| screen.contains(result))
+        });
     }
 }
 

@@ -108,9 +108,7 @@ fn action_is_finished_after_the_terminal_was_closed() {
     terminal.keys(":resource restart web\r");
     terminal.wait_for("Run it", 60);
     terminal.deliberate_keys("\t\r");
-    terminal.wait_for("If you cancel now", 60);
-    terminal.keys("\x1b");
-    terminal.wait("the page closed", LIMIT, |screen| !screen.contains("If you cancel now"));
+    terminal.wait_for("): wait until web", 60);
     let stderr = after_closing(&terminal, &file);
     assert!(stderr.contains("restart web: done"), "{stderr}");
 }
