@@ -5,6 +5,7 @@
 )]
 
 mod action_laws;
+mod action_rows;
 mod action_screens;
 mod agents;
 mod agreement;
@@ -32,6 +33,7 @@ mod fence_evidence;
 mod fencing;
 mod findings;
 mod first_line;
+mod fix_keys;
 mod folding;
 mod forecast;
 mod gap_laws;

@@ -66,7 +66,7 @@ pub(super) async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {
 async fn promotion_of_an_old_copy_is_confirmed_by_name() {
     let mut pair = with_only_an_old_copy(WITHOUT_FENCING).await;
     let preview = pair.preview("node online ha-node-2").await;
-    assert_has(&preview, &["store is promoted on ha-node-2, whose copy may lack", "cluster start ha-node-1"]);
+    assert_has(&preview, &["store would be promoted on ha-node-2, whose copy may lack", "cluster start ha-node-1"]);
     assert_eq!(pair.json()["confirm"], "data-loss:store");
 
     assert_has(&pair.confirm().await, &["!! DATA LOSS !! as confirmed"]);
@@ -263,7 +263,7 @@ async fn copies_that_start_together_leave_the_node_open() {
     let mut pair = Pair::start(WITH_FENCING).await;
     pair.run("resource stop store-clone").await;
 
-    assert_has(&pair.preview("resource start store-clone").await, &["will run on ha-node-1 or ha-node-2"]);
+    assert_has(&pair.preview("resource start store-clone").await, &["would run on ha-node-1 or ha-node-2"]);
     pair.confirm().await;
     pair.assert_outcome("done");
 }

@@ -1,11 +1,11 @@
 //! Keys → commands → changes to the screen, or effects.
 
+use super::actions::KeyOffers;
 use super::acts::Act;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
 use super::screen::{KeyTarget, Overlay};
 use super::{App, Subject};
-use crate::model::NodeState;
 use crate::session::effect::Effect;
 use crate::text::{Key, LineEdit};
 use crate::wire::NodeKey;
@@ -115,7 +115,7 @@ impl App {
     /// Gives a command its usual meaning. The match names each command, so that a new one needs an arm.
     fn run_global(&mut self, command: Command) {
         use Command::{
-            Cancel, ChooseRun, ClearField, Collect, Complete, Differences, Files, FindField, KeepConstraint, NextNode,
+            ChooseRun, ClearField, Collect, Complete, Differences, Files, FindField, KeepConstraint, NextNode,
             NextPeriod, NextTool, Pick, PreviousNode, PreviousTool, QuitAtOnce, Refresh, SaveJson, SaveMarkdown,
             SaveText, Skip, Toggle,
         };
@@ -175,10 +175,8 @@ impl App {
             | Command::Ban
             | Command::Unmove
             | Command::Drbd => self.start_action(command),
-            Command::Action => {
-                self.session.actions.shows_commands = true;
-                screen.open(Overlay::Action { scroll: 0 });
-            }
+            Command::Action => self.show_action(),
+            Command::Cancel => self.request_stop(Act::CancelAction),
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
             Command::StageDetails => self.has_stage_details = !self.has_stage_details,
@@ -212,8 +210,8 @@ impl App {
                 self.run_config_command(command);
             }
             // The commands of single pages.
-            QuitAtOnce | Refresh | Cancel | Skip | NextNode | PreviousNode | NextTool | PreviousTool | Differences
-            | Files | NextPeriod | SaveMarkdown | SaveText | SaveJson | Toggle | ChooseRun | KeepConstraint | Pick
+            QuitAtOnce | Refresh | Skip | NextNode | PreviousNode | NextTool | PreviousTool | Differences | Files
+            | NextPeriod | SaveMarkdown | SaveText | SaveJson | Toggle | ChooseRun | KeepConstraint | Pick
             | Complete | Collect | FindField | ClearField => {}
         }
     }
@@ -239,8 +237,7 @@ impl App {
         if self.session.live().state().status.is_none() && self.offers(command).is_empty() {
             return self.session.context.notify("no cluster status yet");
         }
-        let is_on_stage = self.screen.overlays.last() == Some(&Overlay::Stage);
-        if is_on_stage && command == Command::Failover && self.targets().is_empty() {
+        if self.lacks_service_on_stage(command) {
             return self.session.context.notify("no running service to move");
         }
         if self.paused.take().is_some() {
@@ -253,23 +250,15 @@ impl App {
         if on_rows && self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {
             return;
         }
-        let is_hidden = self.hides_target_of(command);
         if command == Command::Drbd
-            && !is_hidden
+            && !self.hides_target_of(command)
             && let Some(name) = self.selected_split_brain()
         {
             return self.open_copies(&name);
         }
-        let mut offers = self.offers(command);
-        // The selection follows a service out of a standby, so a second `s` may mean the node that it left.
-        let is_ambiguous = command == Command::Standby
-            && self.cluster().state().nodes.iter().any(|row| row.state == NodeState::Standby);
-        let selects_target = on_rows && self.selects_target_of(command);
-        let lacks_target = is_hidden || (!selects_target && (offers.is_empty() || (on_rows && is_ambiguous)));
-        if lacks_target {
-            offers = self.offers_for_any_target(command);
-        }
+        let KeyOffers { mut offers, lacks_target } = self.offers_of_key(command);
         match offers.as_slice() {
+            [] if command == Command::Unmove => self.undo_last_action(),
             [] => self.session.context.notify(format!("not possible here: {}", self.why_no_offer(command))),
             // An action on the whole cluster always needs a choice, even if it is the only one.
             [only] if !lacks_target && !only.intent.is_about_the_whole_cluster() => {
@@ -336,13 +325,13 @@ impl App {
         }
         match Command::of_key(key) {
             Some(Command::Cleanup) => self.clean_up_instead(),
-            Some(command @ (Command::Help | Command::LogIn)) => self.run(command),
+            Some(command @ (Command::Help | Command::LogIn | Command::Palette)) => self.run(command),
             Some(command) => self.step(command),
             None => {}
         }
     }
 
-    /// The fix on the page of an action can name the key of the cleanup. The cleanup replaces that action.
+    /// The cleanup of what has failed replaces an action that does not run.
     fn clean_up_instead(&mut self) {
         let offers = self.cleanups_of_failures();
         let is_running = self.session.actions.current().is_some_and(|current| current.stage.is_running());
@@ -361,9 +350,11 @@ impl App {
     }
 
     fn back(&mut self) {
+        if self.screen.overlays.pop().is_some() || self.dismiss_result() {
+            return;
+        }
         let screen = &mut self.screen;
-        if screen.overlays.pop().is_some() {
-        } else if !screen.filter.is_empty() {
+        if !screen.filter.is_empty() {
             screen.filter.clear();
         } else if !screen.marked.is_empty() {
             screen.marked.clear();

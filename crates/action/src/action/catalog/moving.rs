@@ -50,8 +50,7 @@ pub(super) fn plan(
     for node in from.iter().filter(|node| situation.state(node).is_some_and(NodeState::is_unclean)) {
         draft.refuse(
             format!("{root} was on {node}, which is UNCLEAN: the cluster recovers it after fencing"),
-            fix![Remedy::Fence(node.clone()), ", or if it is powered off: ", Remedy::ConfirmOff(node.clone())]
-                .without_keys(),
+            fix![Remedy::Fence(node.clone()), ", or if it is powered off: ", Remedy::ConfirmOff(node.clone())],
         );
     }
     check_obstacles(&mut draft, &found, to);
@@ -203,7 +202,11 @@ fn check_obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &No
     for obstacle in situation.cluster.obstacles_on(found.root, to) {
         let level =
             if matches!(obstacle, StartObstacle::NodeHealth(_)) { RemarkLevel::Warn } else { RemarkLevel::Refuse };
-        draft.remark(level, obstacle.description(), obstacle.fix());
+        // A ban usually keeps a fence device off the node that it fences.
+        let is_ban_of_device =
+            matches!(obstacle, StartObstacle::Ban { .. }) && parts.iter().all(|part| part.is_fence_device());
+        let fix = if is_ban_of_device { Fix::advice("leave it where it runs") } else { obstacle.fix() };
+        draft.remark(level, obstacle.description(), fix);
     }
     if parts.iter().any(|primitive| primitive.role.is_moving()) {
         draft.warn(format!("{root} is already in transition"));
@@ -319,7 +322,7 @@ pub(super) fn ban(
     draft.wait(
         format!("until {root} {verb} on {node}"),
         vec![added, off.clone()],
-        format!("constraint {id} stays; press u to remove it"),
+        format!("constraint {id} stays until you remove it"),
     );
     draft.expected.push(off);
     draft.request = draft.preview_request();

@@ -1,9 +1,11 @@
 //! The action on the screen: what a key offers, the keys of its page, and what the header and the footer say of it.
 
 mod clipboard;
+mod fix_keys;
 mod headline;
 mod keys;
 mod offers;
+mod rows;
 mod stack_offers;
 mod status_line;
 mod target;
@@ -14,6 +16,7 @@ use super::screen::Overlay;
 use crate::action::intent::Intent;
 use crate::session::effect::Effect;
 
+pub(super) use offers::KeyOffers;
 pub use status_line::StatusLine;
 
 impl App {

@@ -38,8 +38,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
     match overlay {
         Overlay::Help { .. } => Some(help::page(app, &context, width)),
         Overlay::Details { subject, .. } => {
-            let drbd = subject.replica().and_then(|name| app.session.drbd_settings(name));
-            let mut page = details::page(&context, subject, app.session.live().cib(), drbd, width);
+            let mut page = details::page(app, &context, subject, width);
             page.keys = details::keys(app, subject);
             if let super::Subject::Finding(key) = subject {
                 page.lines.extend(action::clear_preview(&app.session, key, width));
@@ -85,7 +84,7 @@ pub fn action_to_copy(app: &App, width: usize) -> Page {
 }
 
 /// Whether a rolling maintenance waits behind this page.
-fn is_part_of_rolling(app: &App) -> bool {
+pub(super) fn is_part_of_rolling(app: &App) -> bool {
     matches!(app.screen().overlays.as_slice(), [.., Overlay::Rolling { .. }, Overlay::Action { .. }])
         && app.rolling().is_some_and(|rolling| !rolling.is_over())
 }
