@@ -8,7 +8,7 @@ use super::send;
 use super::{Context, from_files};
 use crate::cli::HistoryArgs;
 use crate::error::UserError;
-use crate::history::{History, Period};
+use crate::history::History;
 use crate::report;
 use crate::runtime::Clock;
 use crate::runtime::history::read_history;
@@ -16,8 +16,8 @@ use crate::runtime::interrupts::Interrupts;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::state::stored_times;
 use crate::runtime::state_folder;
-use crate::session::DurationRecord;
 use crate::session::effect::ReportFormat;
+use crate::session::ledger::OutageLedger;
 use crate::text::Line;
 
 pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<ExitCode, UserError> {
@@ -84,9 +84,7 @@ fn from_paths(context: &Context, args: &HistoryArgs) -> Result<History, UserErro
 async fn from_nodes(context: &Context, args: &HistoryArgs) -> Result<History, UserError> {
     let cluster = context.cluster_or_scenario(&args.query).await?;
     let now = cluster.clock.now();
-    let asked = AskedPeriod::parse(args, now)?.near(now)?;
-    let day = Period::days_before(asked.until.unwrap_or(now), 1);
-    let period = Period { since: asked.since.or(day.since), ..day };
+    let period = AskedPeriod::parse(args, now)?.of_nodes()?;
     let (mut progress, mut interrupts) = (context.progress_lines(), Interrupts::listen()?);
     let wait = args.query.wait.duration();
     let history = tokio::select! {
@@ -103,6 +101,6 @@ pub(super) fn with_stored_times(mut history: History, title: Option<&str>) -> Hi
     let Some(folder) = state_folder().filter(|_| !history.is_simulated) else { return history };
     let mut times = stored_times(&folder);
     times.retain(|time| [title, history.cluster.as_deref()].contains(&Some(&time.cluster)));
-    history.use_measurements(&times.iter().filter_map(DurationRecord::measurement).collect::<Vec<_>>());
+    OutageLedger::of_stored(times).show_in(&mut history);
     history
 }

@@ -62,7 +62,7 @@ impl<'a> AskedPeriod<'a> {
     }
 
     /// A time without a date takes it from the other option, or else from `end`.
-    pub(super) fn near(&self, end: Stamp) -> Result<Period, UserError> {
+    fn near(&self, end: Stamp) -> Result<Period, UserError> {
         let dated = self.until.as_ref().filter(|until| until.time.has_date());
         let dated = dated.map(|until| until.near(end, self.now)).transpose()?;
         let since = self.since.as_ref().map(|since| since.near(dated.unwrap_or(end), self.now)).transpose()?;
@@ -75,7 +75,16 @@ impl<'a> AskedPeriod<'a> {
         if since >= Some(until.unwrap_or(self.now)) {
             return Err(UserError::usage("the period is empty", "give a --since in the past, and before --until"));
         }
-        Ok(Period { since, until })
+        Ok(Period { since, until, ..Period::default() })
+    }
+
+    /// The period in the records of running nodes: by default, their last day. A duration counts from their present.
+    pub(super) fn of_nodes(&self) -> Result<Period, UserError> {
+        let asked = self.near(self.now)?;
+        let day = Period::days_before(asked.until.unwrap_or(self.now), 1);
+        let is_until_relative = self.until.as_ref().is_none_or(TimeOption::is_duration);
+        let is_since_relative = self.since.as_ref().map_or(is_until_relative, TimeOption::is_duration);
+        Ok(Period { since: asked.since.or(day.since), until: day.until, is_since_relative, is_until_relative })
     }
 
     /// The period in the records of files. One that they do not touch is refused, because it would seem to have no incidents.

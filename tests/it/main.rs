@@ -38,6 +38,7 @@ mod gap_laws;
 mod history_page;
 mod keys;
 mod layers;
+mod ledger;
 mod leftovers;
 mod limits;
 mod log_wordings;

@@ -52,7 +52,7 @@ struct NodeReading {
 
 fn hours(since: u64, until: u64) -> Period {
     let at = |hour: u64| Some(Stamp::from_secs(MIDNIGHT + hour * 3600));
-    Period { since: at(since), until: at(until) }
+    Period { since: at(since), until: at(until), ..Period::default() }
 }
 
 fn read(change: &str, period: Period, known: Option<&KnownBlocks>) -> Option<NodeReading> {

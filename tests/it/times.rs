@@ -38,7 +38,7 @@ async fn begin(session: &mut Session, intent: &Intent) {
 }
 
 fn recorded_times(session: &Session) -> Vec<(String, Option<String>)> {
-    session.app.times().map(|time| (time.title.clone(), time.outcome.clone())).collect()
+    session.app.ledger().entries().map(|entry| (entry.record.title.clone(), entry.record.outcome.clone())).collect()
 }
 
 #[tokio::test(start_paused = true)]
@@ -182,7 +182,7 @@ async fn estimate_uses_only_completed_actions_of_this_cluster() {
     session.pass(Duration::from_secs(1)).await;
     session.press(&[Key::Char('x')]);
     session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
-    session.until("its time", 5 * MINUTE, |app| app.times().count() == 2).await;
+    session.until("its time", 5 * MINUTE, |app| app.ledger().entries().count() == 2).await;
     let cancelled = ("move web to ha-node-1".to_owned(), Some("cancelled".to_owned()));
     assert_eq!(recorded_times(&session), [cancelled.clone(), done.clone()]);
     assert_eq!(session.app.session.last_duration(&move_to("ha-node-1")).unwrap().took_ms, took);

@@ -10,8 +10,8 @@
 //!   (`session/queries/equipment/tables.rs`).
 //! - **A change is stored before it is sent**: a temporary one in the journal, an edit with its undo. Only an undo is sent again, once the
 //!   status shows that it had no effect. On a full disk, a move's constraint, which expires by itself, is set without its entry.
-//! - **An outage has one figure** (`session/outage_figure.rs`): the client's pause, and else the cluster's downtime. Its phases add up to
-//!   it. Header, stage, result, times and history only draw it, from its stored form.
+//! - **Outages have one ledger** (`session/ledger`). Stopwatch, client and history write into it. Header, timeline, result, stage, times and
+//!   metrics only read it. The screen shows the client's pause, and else the cluster's downtime; its phases add up to it.
 //! - **Text is harmless.** A key that changes, cancels or ends something only requests an act (`app/acts.rs`), and one guard decides
 //!   (`text/key_guard.rs`). It runs a deliberate key, or says what was not run.
 //!

@@ -67,6 +67,15 @@ pub(super) fn corrected(at: Stamp, ahead: i64) -> Stamp {
     Stamp::from_micros(at.micros().saturating_add_signed(-ahead))
 }
 
+/// How far the one clock of the records is ahead of this host's. A small difference can be the delay of the connection.
+pub(super) fn lead_of_nodes(records: &Records, clocks: &NodeClocks) -> i64 {
+    let leads = records.nodes.iter().filter_map(|(node, own)| {
+        let now = own.now?;
+        Some(own.ahead? - clocks.get(node).map_or(0, |clock| clock.lead_at(now)))
+    });
+    leads.max().filter(|lead| lead.abs() > TOLERANCE).unwrap_or(0)
+}
+
 /// No line of a node without a year is later.
 fn bound(records: &Records, node: &NodeRecords) -> Stamp {
     node.now.or_else(|| records.dates.bound()).unwrap_or(Stamp::from_secs(0)) + DAY * 2

@@ -1,16 +1,20 @@
 //! What the records lack. Without it, "no incident" would say too much.
 
+use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::runs::{SchedulerRun, is_same_input};
 use super::timeline::Timeline;
-use super::{History, Records, TimeSpan};
+use super::{History, Records, TimeSpan, length_text};
 use crate::model::units::list;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 /// The most damaged files, and the most holes, that are named.
 const MOST_NAMED: usize = 20;
+
+/// From this difference on, the clock of this host is named.
+const WRONG_CLOCK: Duration = Duration::from_secs(30);
 
 /// The last ones count: they tell why the reading has ended.
 pub(super) fn unread(records: &Records) -> Vec<Text> {
@@ -39,6 +43,11 @@ pub(super) fn find(records: &Records, timeline: &Timeline, history: &History) ->
         }
     }
     gaps.extend(holes(timeline, history));
+    let apart = Duration::from_micros(timeline.ahead.unsigned_abs());
+    if apart >= WRONG_CLOCK {
+        let side = if timeline.ahead > 0 { "behind" } else { "ahead of" };
+        gaps.push(format!("this machine's clock is {} {side} the nodes'; all times are theirs", length_text(apart)));
+    }
     gaps.into_iter().map(Text::from).chain(timeline.gaps.iter().cloned()).collect()
 }
 

@@ -14,7 +14,7 @@
 //!   `CauseCertainty`.
 //! - **A missing record makes a figure vaguer.** `holes.rs` finds the holes in logs, `uptime/signs.rs` ends a downtime
 //!   at any sign that the service ran, and `blind_spots.rs` widens or withdraws each figure that an unrecorded
-//!   operation could change. `measured.rs` prefers the stopwatch, and `totals.rs` adds up.
+//!   operation could change. `ledger_entries.rs` prefers the stopwatch, and `totals.rs` adds up.
 //! - **Repeats are folded** (`repeats.rs`), after each has got its figure.
 //! - **`replication`** says when the redundancy was back, and whether writes were frozen.
 //! - **A wording is one row** in `parsers/src/history/meaning`; the filter on the nodes is made from the same rows.
@@ -54,10 +54,10 @@ mod holes;
 mod incidents;
 mod inputs;
 mod intake;
+mod ledger_entries;
 mod log_reader;
 mod logs;
 mod maintenance;
-mod measured;
 mod membership;
 mod occurrence;
 mod older_tools;
@@ -93,7 +93,7 @@ pub use downtime::{ServiceDowntime, TimeSpan, length_text};
 pub use intake::{
     FileOrigin, IntakeSummary, LineDamage, LogFile, PastedLine, Unusable, WrapMargin, begins_log_line, read_pasted,
 };
-pub use measured::MeasuredDowntime;
+pub use ledger_entries::MeasuredDowntime;
 pub use older_tools::CibVersions;
 pub use period::{Period, moment};
 pub use presence::{AwayReason, TimeAway};
@@ -132,8 +132,10 @@ pub struct History {
     documents: documents::Documents,
     changes: Vec<crate::model::cluster::open_incident::PastChange>,
     last_worked: open::LastWorked,
-    ledger: totals::ServiceLedger,
+    courses: totals::ServiceCourses,
     zone: TimeZone,
+    /// How far the nodes' clock, which all its times are on, is ahead of this host's, in microseconds.
+    ahead: i64,
 }
 
 /// From the first scheduler input, or from what the logs tell before it, to the last record.
@@ -155,6 +157,7 @@ impl History {
     pub fn of(mut records: Records, period: Period, zone: TimeZone) -> Self {
         records.put_in_order(period);
         let mut timeline = timeline::Timeline::of(&mut records, period, &zone);
+        let period = timeline.period;
         if timeline.services.is_empty() {
             timeline.services.push((Stamp::from_secs(0), uptime::PastService::all_logged(&timeline)));
         }
@@ -185,7 +188,7 @@ impl History {
             absences: presence::absences(&records, &timeline, until),
             services: Vec::new(),
             coverage: Coverage::of(&records, &timeline, &blind_spots, TimeSpan { from: since, to: until }),
-            ledger: totals::ServiceLedger::of(&timeline, outside),
+            courses: totals::ServiceCourses::of(&timeline, outside),
             gaps: Vec::new(),
             unread: gaps::unread(&records),
             intake: records.summary().clone(),
@@ -194,6 +197,7 @@ impl History {
             last_worked: open::LastWorked::of(&timeline.occurrences),
             documents: core::mem::take(&mut records.documents),
             zone,
+            ahead: timeline.ahead,
         };
         history.gaps = gaps::find(&records, &timeline, &history);
         history.states = records.into_states();
@@ -210,6 +214,16 @@ impl History {
     pub fn state_at(&self, at: Stamp) -> Option<usize> {
         let next = self.states.iter().position(|state| state.at.is_some_and(|saved| saved.secs() >= at.secs()));
         next.or(self.states.len().checked_sub(1))
+    }
+
+    /// One of its times on the clock of this host.
+    pub fn on_own_clock(&self, at: Stamp) -> Stamp {
+        clocks::corrected(at, self.ahead)
+    }
+
+    /// A time that this host has measured, among its own.
+    pub fn on_clock_of_nodes(&self, span: TimeSpan) -> TimeSpan {
+        TimeSpan { from: clocks::corrected(span.from, -self.ahead), to: clocks::corrected(span.to, -self.ahead) }
     }
 
     pub fn period(&self) -> String {

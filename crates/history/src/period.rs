@@ -15,11 +15,26 @@ const MARGIN: Duration = Duration::from_hours(1);
 pub struct Period {
     pub since: Option<Stamp>,
     pub until: Option<Stamp>,
+    /// Whether each end is counted from the present of this host. It then moves to that of the nodes.
+    pub is_since_relative: bool,
+    pub is_until_relative: bool,
 }
 
 impl Period {
-    pub fn days_before(until: Stamp, days: u32) -> Self {
-        Self { since: Some(until.before(Duration::from_hours(24) * days)), until: Some(until) }
+    /// The last days, if this host's clock shows `now`.
+    pub fn days_before(now: Stamp, days: u32) -> Self {
+        let since = now.before(Duration::from_hours(24) * days);
+        Self { since: Some(since), until: Some(now), is_since_relative: true, is_until_relative: true }
+    }
+
+    /// The same on a clock that is so many microseconds ahead of this host's.
+    pub(super) fn on_clock(self, ahead: i64) -> Self {
+        let moved = |at: Option<Stamp>, is_relative: bool| {
+            at.map(|at| Stamp::from_micros(at.micros().saturating_add_signed(if is_relative { ahead } else { 0 })))
+        };
+        let until = moved(self.until, self.is_until_relative);
+        let since = moved(self.since, self.is_since_relative).map(|since| since.min(until.unwrap_or(since)));
+        Self { since, until, ..self }
     }
 
     pub(super) fn first_record(self) -> Stamp {
@@ -27,7 +42,9 @@ impl Period {
     }
 
     pub(super) fn last_record(self) -> Stamp {
-        self.until.map_or(Stamp::from_secs(u32::MAX.into()), |until| until + MARGIN)
+        // The nodes' present is unknown until they are read.
+        let until = self.until.filter(|_| !self.is_until_relative);
+        until.map_or(Stamp::from_secs(u32::MAX.into()), |until| until + MARGIN)
     }
 }
 

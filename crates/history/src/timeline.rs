@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use hatui_parsers::history::meaning::Meaning;
 use jiff::tz::TimeZone;
 
-use super::clocks::{DatedLogs, NodeClocks, corrected};
+use super::clocks::{DatedLogs, NodeClocks, corrected, lead_of_nodes};
 use super::doubts::RecordDoubt;
 use super::holes::LogHoles;
 use super::inputs::InputReader;
@@ -47,6 +47,8 @@ pub(super) const MOST_COMPARED: usize = 5000;
 pub(super) struct Timeline {
     /// The period that was asked for.
     pub(super) period: Period,
+    /// How far its clock is ahead of this host's, in microseconds; 0 for files.
+    pub(super) ahead: i64,
     /// Oldest first.
     pub(super) occurrences: Vec<Occurrence>,
     pub(super) warnings: Vec<LoggedWarning>,
@@ -86,6 +88,8 @@ impl Timeline {
         let mut timeline = Self { period, members: records.members.clone(), ..Self::default() };
         let dated = DatedLogs::within_limit(records, period, zone);
         let clocks = timeline.read_logs(dated, records.cibs.iter().any(|cib| cib.is_input));
+        timeline.ahead = lead_of_nodes(records, &clocks);
+        timeline.period = period.on_clock(timeline.ahead);
         for (node, begin) in &timeline.logs_begin {
             // On a node itself, all logs are read, and a quiet one is complete too.
             if let Some(now) = records.nodes.get(node).and_then(|own| own.now) {

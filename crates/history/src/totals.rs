@@ -50,10 +50,10 @@ pub struct ServiceTotal {
 
 /// What the totals need beside the incidents of the period.
 #[derive(Debug, Default)]
-pub(super) struct ServiceLedger {
+pub(super) struct ServiceCourses {
     lives: BTreeMap<Text, ServiceLife>,
-    /// Downtimes that reach into the period from incidents outside it.
-    carried: Vec<ServiceDowntime>,
+    /// Downtimes that reach into the period from incidents outside it, or that only the ledger of outages has.
+    pub(super) carried: Vec<ServiceDowntime>,
 }
 
 #[derive(Debug)]
@@ -64,7 +64,7 @@ struct ServiceLife {
     known_since: Stamp,
 }
 
-impl ServiceLedger {
+impl ServiceCourses {
     pub(super) fn of(timeline: &Timeline, outside: Vec<Incident>) -> Self {
         let mut lives: BTreeMap<Text, ServiceLife> = BTreeMap::new();
         let ends = timeline.services.iter().skip(1).map(|(since, _)| *since).chain([NEVER]);
@@ -94,6 +94,11 @@ impl ServiceLedger {
             life.known_since = own.map(|(_, at)| *at).min().filter(|_| has_served).unwrap_or(NEVER);
         }
         Self { lives, carried: outside.into_iter().flat_map(|incident| incident.downtimes).collect() }
+    }
+
+    /// The service that a resource belongs to.
+    pub(super) fn service_of(&self, resource: &str) -> Option<&PastService> {
+        self.lives.values().map(|life| &life.service).find(|service| service.has(resource))
     }
 
     /// Whether a resource belongs to a service.
@@ -127,10 +132,10 @@ impl History {
     /// Computes [`History::services`] from the downtimes.
     pub(super) fn add_up(&mut self) {
         let period = TimeSpan { from: self.since, to: self.until };
-        let lives = &self.ledger.lives;
+        let lives = &self.courses.lives;
         let present = lives.iter().filter(|(_, life)| life.configured.iter().any(|span| span.overlaps(period)));
         let mut downtimes: BTreeMap<_, Vec<_>> = present.map(|(id, _)| (id, Vec::new())).collect();
-        for downtime in self.incidents.iter().flat_map(|incident| &incident.downtimes).chain(&self.ledger.carried) {
+        for downtime in self.incidents.iter().flat_map(|incident| &incident.downtimes).chain(&self.courses.carried) {
             if downtime.span().overlaps(period) || downtimes.contains_key(&downtime.service) {
                 downtimes.entry(&downtime.service).or_default().push(downtime);
             }

@@ -86,7 +86,7 @@ impl TestRun {
         let mut test = FailoverTest::new(&spec, facts, &parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, &connections, clock, None, &mut view)).await;
 
-        let mut times: Vec<_> = session.inner.times().cloned().collect();
+        let mut times: Vec<_> = session.inner.session.ledger().entries().map(|entry| entry.record.clone()).collect();
         times.reverse();
         session.stop().await;
         tested.set(Some(TestedCluster { cluster, times }));

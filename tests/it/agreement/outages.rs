@@ -30,7 +30,6 @@ const SHORTEST: Duration = Duration::from_secs(3);
 #[derive(Debug)]
 struct Entry {
     service: String,
-    part: String,
     began: Stamp,
     ended: Stamp,
     length: Downtime,
@@ -54,16 +53,13 @@ impl Play {
 
     fn entries(&self) -> Vec<Entry> {
         let mut entries = Vec::new();
-        for record in self.open.app.times() {
-            let Some((part, figure)) = record.service.as_ref().zip(self.open.app.session.figure_of_record(record))
-            else {
-                continue;
-            };
+        for entry in self.open.app.ledger().entries() {
+            let record = &entry.record;
+            let Some((part, figure)) = record.service.as_ref().zip(entry.figure()) else { continue };
             let Some(item) = self.item_of(part) else { continue };
             let began = Stamp::from_micros(record.at);
             entries.push(Entry {
                 service: item.id().to_string(),
-                part: part.clone(),
                 began,
                 ended: began + Duration::from_millis(record.took_ms),
                 length: figure.length,
@@ -74,7 +70,7 @@ impl Play {
     }
 
     fn trace_entries(&self) {
-        for record in self.open.app.times() {
+        for record in self.open.app.ledger().entries().map(|entry| &entry.record) {
             let DurationRecord { title, kind, service, took_ms, phases, .. } = record;
             let (began, down) = (Stamp::from_micros(record.at).since(START), record.down.map(Downtime::with_bounds));
             self.say(&format!("entry at {began:.1?}: {title} ({kind}), {took_ms} ms, {service:?} {down:?} {phases:?}"));
@@ -161,7 +157,7 @@ impl Play {
         }
         let metrics = report::metrics::text(&self.open.app.session, "test");
         for (labels, seconds) in samples(&metrics, "hatui_last_downtime_seconds") {
-            let last = entries.iter().find(|entry| entry.part == label(labels, "service") && !entry.is_running);
+            let last = entries.iter().find(|entry| entry.service == label(labels, "service") && !entry.is_running);
             let bound = |entry: &Entry| {
                 if label(labels, "bound") == "lower" { entry.length.least() } else { entry.length.most() }
             };

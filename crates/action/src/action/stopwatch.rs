@@ -75,7 +75,7 @@ pub struct Stopwatch {
     /// Outages that ended or changed, for the next call of [`Self::take_news`].
     updates: Vec<OutageTimeline>,
     /// The entries of services that are back while another one is still down.
-    ended_entries: Vec<OutageTimeline>,
+    ended_entries: Vec<(Stamp, OutageTimeline)>,
 }
 
 /// So long before a moment can the status be that shows a service as up at that moment.
@@ -211,10 +211,13 @@ impl Stopwatch {
         core::mem::take(&mut self.updates)
     }
 
-    /// The entries for the lists of the services that have ended or changed since the last call.
-    pub fn take_entries(&mut self) -> Vec<OutageTimeline> {
+    /// The entries for the lists of the services that have ended or changed since the last call, each after the beginning of its
+    /// timeline.
+    pub fn take_entries(&mut self) -> Vec<(Stamp, OutageTimeline)> {
         let mut entries = core::mem::take(&mut self.ended_entries);
-        entries.extend(self.take_news().iter().flat_map(OutageTimeline::entries));
+        for outage in self.take_news() {
+            entries.extend(outage.entries().into_iter().map(|entry| (outage.began, entry)));
+        }
         entries
     }
 
@@ -276,7 +279,8 @@ impl Stopwatch {
         }
         outage.track_recovery(&snapshot, situation);
         if outage.is_down() && !outage.by_action && before != snapshot && self.before_suspicion.is_none() {
-            self.ended_entries.extend(outage.entries().into_iter().filter(|entry| entry.ended.is_some()));
+            let ended = outage.entries().into_iter().filter(|entry| entry.ended.is_some());
+            self.ended_entries.extend(ended.map(|entry| (outage.began, entry)));
         }
         let quiet = now.since(outage.last) >= MONITOR_TIMEOUT;
         let given_up = outage.is_down() && now.since(outage.last) >= MAX_QUIET_TIME;
@@ -398,8 +402,12 @@ impl Stopwatch {
         let begins = !stopped.is_empty() || is_lost;
         let lost_at =
             if is_lost { evidence::loss_time(situation, &(&snapshot.lost - &before.lost), at).latest } else { at };
-        // The earlier loss of a node without services must not give this one its title and its start.
-        self.running.take_if(|outage| is_lost && !outage.by_action && outage.down.is_empty());
+        // The earlier loss of a node without services must not give its title and its start to what it has not caused.
+        let has_failure = marks.iter().any(|(phase, _)| *phase == OutagePhase::Failed);
+        let is_loss_settled = before.suspects.is_empty() && situation.has_quorum() == Some(true);
+        let is_on_live_nodes = !stopped.is_empty() && stopped.iter().all(|service| service.lost.is_empty());
+        let has_own_cause = is_lost || (is_on_live_nodes && (has_failure || is_loss_settled));
+        self.running.take_if(|outage| has_own_cause && !outage.by_action && outage.down.is_empty());
         self.reopen(&stopped, at);
         if self.running.is_none() && begins {
             let loss = marks.iter().find(|(phase, _)| *phase == OutagePhase::Lost && lost_at < at);

@@ -1,6 +1,7 @@
 //! The history in the monitor: its page with timeline, incidents and story, and the recorded states.
 
 mod axis;
+mod entries;
 mod keys;
 mod lanes;
 mod layout;
@@ -10,7 +11,6 @@ mod outlook;
 mod readings;
 mod story;
 mod timeline;
-mod unmeasured;
 mod view;
 
 use std::sync::Arc;
@@ -26,7 +26,7 @@ use super::command::Command;
 use super::screen::Overlay;
 use crate::history::{History, Incident, Period, SavedCib};
 use crate::session::effect::Effect;
-use crate::wire::Stamp;
+use crate::wire::{NodeKey, Stamp};
 
 /// The periods that the list offers, in days.
 const DAYS: [u32; 3] = [1, 7, 30];
@@ -61,6 +61,8 @@ pub(super) struct HistoryBrowser {
     read_at: Option<Stamp>,
     /// The start of the newest outage that had only an estimate then.
     read_for: Option<Stamp>,
+    /// The nodes that did not report then.
+    absent_at_reading: Vec<NodeKey>,
     /// The last history that was read. It stays during the next reading.
     last: Option<Arc<History>>,
     /// The position in [`DAYS`].
@@ -205,6 +207,7 @@ impl App {
             self.past.state = Some(HistoryState::Reading(0));
             self.past.read_at = Some(self.session.now());
             self.past.read_for = self.newest_estimate();
+            self.past.absent_at_reading = self.unreachable_nodes();
             self.session
                 .context
                 .effects
@@ -223,10 +226,7 @@ impl App {
         if let HistoryState::Read(history) = &mut state
             && let Some(history) = Arc::get_mut(history)
         {
-            if let Some(earlier) = &self.past.last {
-                history.keep_figures_of(earlier);
-            }
-            self.session.exchange_downtimes(history);
+            self.session.enter_history(history, entries::of_history);
         }
         match &state {
             HistoryState::Read(history) => self.session.take_history(Ok(history)),
@@ -235,9 +235,6 @@ impl App {
         }
         if matches!(self.past.state, Some(HistoryState::Reading(_))) {
             if let HistoryState::Read(history) = &state {
-                let recorded =
-                    unmeasured::recorded_times(history, &self.session.context.name(), self.session.situation());
-                self.session.take_recorded_times(recorded, history.unread.is_empty());
                 self.past.lanes = TimeLane::all(history);
                 self.past.last = Some(Arc::clone(history));
             }

@@ -221,7 +221,11 @@ impl App {
     fn toggle_pause(&mut self) {
         self.paused = match self.paused.take() {
             Some(_) => None,
-            None => Some((Box::new(self.session.context.cluster.clone()), self.session.context.now)),
+            None => Some(Box::new(super::PausedDisplay {
+                cluster: self.session.live().clone(),
+                ledger: self.session.ledger().clone(),
+                since: self.session.now(),
+            })),
         };
     }
 

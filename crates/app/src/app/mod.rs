@@ -60,16 +60,24 @@ pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, R
 pub use subject::{Pane, Row, Subject};
 
 use crate::model::{Cluster, Text};
+use crate::session::ledger::OutageLedger;
 use crate::session::{CheckScope, ClusterKind, Session};
 use crate::wire::{NodeKey, Stamp};
+
+/// What is shown while the display is paused.
+#[derive(Debug)]
+struct PausedDisplay {
+    cluster: Cluster,
+    ledger: OutageLedger,
+    since: Stamp,
+}
 
 /// The state of hatui: a session, and its screen.
 #[derive(Debug)]
 pub struct App {
     pub session: Box<Session>,
     screen: screen::Screen,
-    /// While the display is paused: the cluster that is shown, and when it was paused.
-    paused: Option<(Box<Cluster>, Stamp)>,
+    paused: Option<Box<PausedDisplay>>,
     rolling: Option<crate::sequence::rolling::by_hand::Rolling>,
     faults: Vec<FaultOffer>,
     caused_fault: Option<stage::CausedFault>,
@@ -152,12 +160,17 @@ impl App {
 
     /// The cluster that is shown: while the display is paused, as it was then.
     pub fn cluster(&self) -> &Cluster {
-        self.paused.as_ref().map_or(&self.session.context.cluster, |(cluster, _)| cluster)
+        self.paused.as_ref().map_or(&self.session.context.cluster, |paused| &paused.cluster)
+    }
+
+    /// The outages that are shown: while the display is paused, as they were then.
+    pub fn ledger(&self) -> &OutageLedger {
+        self.paused.as_ref().map_or(self.session.ledger(), |paused| &paused.ledger)
     }
 
     /// When the display was paused; `None`: it is live.
     pub fn paused_since(&self) -> Option<Stamp> {
-        self.paused.as_ref().map(|(_, at)| *at)
+        self.paused.as_ref().map(|paused| paused.since)
     }
 
     /// The time that is shown: of the last event, or of the pause.

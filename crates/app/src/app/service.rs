@@ -7,7 +7,6 @@ use crate::model::claim::Verdict;
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding, ClaimWord};
 use crate::model::tools::chain::VolumeChain;
 use crate::model::{Failovers, Item, Role, Takeover};
-use crate::session::DurationRecord;
 use crate::session::client::is_service;
 
 /// With more services than this, the headline counts the resources.
@@ -116,30 +115,10 @@ impl App {
         volumes.filter(|volume| volume.holders.iter().any(|holder| holder.service == *service.id()))
     }
 
-    /// The measured outages of a service, newest first.
-    pub(super) fn outages_of(&self, service: &Item, most: usize) -> Vec<&DurationRecord> {
-        self.newest_outages(most, |record| is_about(record, service))
-    }
-
     /// The downtime of a service at the last loss of its node. A move or a crash is no measure of that.
     pub(super) fn last_failover_of(&self, service: &Item) -> Option<Downtime> {
         let is_loss = |(word, _): &(String, u64)| word == OutagePhase::Lost.word();
-        self.last_outage_of(service, |record| record.kind.is_empty() && record.phases.iter().any(is_loss))
+        let mut measured = self.ledger().outages_of(service.id()).filter(|entry| entry.record.has_figure());
+        measured.find(|entry| entry.record.kind.is_empty() && entry.record.phases.iter().any(is_loss))?.own_length()
     }
-
-    /// The last downtime of a kind that was measured to its end.
-    pub(super) fn last_outage_of(
-        &self,
-        service: &Item,
-        is_of_kind: impl Fn(&DurationRecord) -> bool,
-    ) -> Option<Downtime> {
-        let is_wanted =
-            |record: &DurationRecord| record.has_figure() && is_about(record, service) && is_of_kind(record);
-        self.session.downtime_in(self.newest_outages(1, is_wanted).pop()?)
-    }
-}
-
-fn is_about(record: &DurationRecord, service: &Item) -> bool {
-    let mut ids = service.primitives().map(|part| &part.id).chain([service.id()]);
-    ids.any(|id| record.service.as_deref() == Some(id.as_str()))
 }

@@ -41,7 +41,6 @@ pub(crate) struct ClientSlot {
     pub(crate) may_write: bool,
     /// Whether a drill is only previewed, so that it sends no request.
     pub(super) is_dry_run: bool,
-    pub(super) settled: super::outage_figure::SettledFigures,
 }
 
 impl Session {
@@ -189,6 +188,11 @@ impl Session {
             writing.removal = Some(self.context.run_change(key, argv, REMOVAL_TIMEOUT, (0, "drill")));
         }
     }
+}
+
+/// Whether the client's requests show if this resource serves: it is a part of its service, or has no clients of its own.
+pub(crate) fn is_seen_by(client: &ServiceClient, part: &ResourceId, situation: Situation<'_>) -> bool {
+    situation.find(part).is_some_and(|found| *found.root.id() == client.service || !is_service(found.root))
 }
 
 /// Whether a resource serves users. Fence devices and measurements do not, and DRBD is shown by its copies.

@@ -9,7 +9,7 @@
 //! | `runs.rs`, `effect.rs` | starts commands on the nodes, and keeps their log and their audit |
 //! | `queries` | asks what the feeds lack. A query is polled, starts what is due, and takes its results by `RunId` |
 //! | `actions` | takes one action at a time from its intent to its verdict |
-//! | `outage_figure.rs` | the one length of an outage, and its phases |
+//! | `ledger` | keeps each outage, with its best evidence |
 //! | `drill`, `patching.rs`, `client.rs` | carry out the orders of `sequence` |
 //!
 //! A screen states what it shows (`WantedAnswers`), and gets `SessionNews`. Other parts ask with `want_cib` and `want_agent`, and find the
@@ -25,8 +25,8 @@ mod event;
 pub(crate) mod feeds;
 mod forecast;
 mod intake;
+pub mod ledger;
 mod openers;
-pub mod outage_figure;
 mod patching;
 pub(crate) mod queries;
 pub(crate) mod runs;

@@ -50,7 +50,7 @@ impl Session {
             self.poll_patching();
         }
         self.poll_client();
-        self.settle_figure();
+        self.write_ledger();
         if is_current {
             self.poll_drill();
         }

@@ -77,17 +77,7 @@ fn quorum(scene: &Scene<'_>) -> HeaderFact {
 
 /// The downtime of the last outage, once it is over.
 fn last_downtime(scene: &Scene<'_>) -> Line {
-    let app = scene.app;
-    let newest = app.newest_outages(1, |_| true).pop();
-    // After a gap, the nodes' records can have a later one.
-    let watched_until = app.session.actions().stopwatch().latest().map(|outage| outage.last.micros());
-    let figure =
-        match app.recovery().filter(|_| newest.is_none_or(|record| watched_until.is_none_or(|at| record.at <= at))) {
-            _ if app.session.running_figure(scene.now).is_some() => None,
-            Some(recovery) => recovery.figure,
-            None => newest.and_then(|record| app.session.figure_of_record(record)),
-        };
-    let downtime = figure.filter(|figure| !figure.is_running).map(|figure| figure.length);
+    let downtime = scene.app.ledger().last_figure().map(|figure| figure.length);
     downtime.map_or_else(Line::default, |downtime| Line::of(Tone::Dim, "last downtime ").then(downtime.to_string()))
 }
 

@@ -32,7 +32,7 @@ fn is_healthy_and_still(cluster: &Cluster) -> bool {
 /// The only line that an audience gets: the name, and whether all this is real.
 fn title_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let mut title = Line::of(Tone::Title, format!(" {}  ", name(scene)));
-    if is_healthy_and_still(scene.cluster) && scene.app.session.running_figure(scene.app.shown_at()).is_none() {
+    if is_healthy_and_still(scene.cluster) && scene.app.ledger().running_figure().is_none() {
         title = title.and(Tone::Good, verdict_word(scene.cluster));
     }
     put_line(buffer, area, &title, scene);

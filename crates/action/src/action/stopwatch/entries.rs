@@ -56,18 +56,6 @@ impl OutageTimeline {
         newest.map(|(index, service)| self.entry_of(service, Some(index) == first)).collect()
     }
 
-    /// Its parts as the newest entry of each service has them, of those that have begun by `now`.
-    pub fn newest_parts(&self, now: Stamp) -> BTreeMap<ResourceId, ServiceOutage> {
-        let mut all = self.interrupted_services();
-        if all.len() < 2 {
-            return self.down.clone();
-        }
-        all.retain(|service| service.from <= now);
-        let newest: BTreeMap<_, _> = all.into_iter().map(|service| (service.id, service.parts)).collect();
-        let without_clients = self.down.clone().into_iter().filter(|(_, part)| part.service.is_none());
-        newest.into_values().flatten().chain(without_clients).collect()
-    }
-
     fn interrupted_services(&self) -> Vec<InterruptedService<'_>> {
         let mut stops = Vec::new();
         for (id, part) in &self.down {

@@ -113,7 +113,7 @@ impl ServiceOutage {
     }
 
     /// The downtime from its last stop until this time.
-    pub fn last_span(&self, until: TimeRange) -> Downtime {
+    fn last_span(&self, until: TimeRange) -> Downtime {
         let span = Downtime::of(self.from, until);
         // A stop within the gap has its time from the nodes, and is the last one there.
         let after_stop = self.gap.filter(|gap| self.from.latest <= gap.earliest);

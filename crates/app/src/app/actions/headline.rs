@@ -34,7 +34,7 @@ impl App {
             item.id().as_str() == service || item.primitives().any(|primitive| primitive.id.as_str() == service)
         };
         let item = items.find(is_service)?;
-        let figure = self.session.running_figure(self.session.now())?;
+        let figure = self.session.ledger().running_figure()?;
         let parts = item.service_parts();
         let stopped = &self.session.actions.stopwatch.latest()?.down;
         let is_stopped = parts.iter().any(|part| stopped.get(&part.id).is_some_and(|down| down.back.is_none()));
@@ -67,7 +67,7 @@ impl App {
         let planned = findings.all(|finding| finding.rule.is_stop())
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
         let title = &execution.plan().title;
-        (planned && self.paused.is_none()).then(|| match self.session.running_figure(now) {
+        (planned && self.paused.is_none()).then(|| match self.session.ledger().running_figure() {
             Some(figure) => format!("{} down {}: {title}", figure.service, figure.length),
             None => format!("{}: {title}", self.session.service_name(id)),
         })

@@ -7,7 +7,6 @@ mod offers;
 mod stack_offers;
 mod status_line;
 mod target;
-mod times;
 
 use super::App;
 use super::screen::Overlay;

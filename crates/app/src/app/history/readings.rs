@@ -4,7 +4,8 @@ use core::time::Duration;
 
 use crate::app::App;
 use crate::app::screen::Overlay;
-use crate::wire::Stamp;
+use crate::model::Feed;
+use crate::wire::{NodeKey, Stamp};
 
 /// A reading costs the nodes some seconds of CPU time.
 const REFRESH: Duration = Duration::from_hours(1);
@@ -35,6 +36,7 @@ impl App {
                 let last_end = stopwatch.over().last().and_then(|outage| outage.ended);
                 let pause = if is_after_gap { AFTER_GAP } else { REFRESH };
                 read_at.is_none_or(|at| self.session.now().since(at) >= pause || last_end > Some(at))
+                    || self.has_node_returned()
             }
             None => false,
         };
@@ -62,9 +64,26 @@ impl App {
             && read_at.is_none_or(|at| now.since(at) >= IN_TROUBLE)
     }
 
+    /// Whether the last reading lacked a node that is back.
+    fn has_node_returned(&self) -> bool {
+        self.past.last.as_ref().is_none_or(|history| !history.unread.is_empty())
+            && self.past.absent_at_reading.iter().any(|key| self.is_reachable(key))
+    }
+
+    /// The nodes whose records cannot be read now.
+    pub(super) fn unreachable_nodes(&self) -> Vec<NodeKey> {
+        self.session.live().views().keys().filter(|key| !self.is_reachable(key)).cloned().collect()
+    }
+
+    fn is_reachable(&self, key: &NodeKey) -> bool {
+        let view = self.session.live().views().get(key);
+        view.is_some_and(|view| view.is_connected() && view.is_fresh(Feed::Pacemaker, self.session.now()))
+    }
+
     /// The start of the last outage that hatui has not seen, and that the records have not told yet.
     pub(super) fn newest_estimate(&self) -> Option<Stamp> {
-        let record = self.session.measured_times().find(|record| record.is_unwatched() && !record.still_down)?;
+        let mut records = self.session.ledger().watched().map(|entry| &entry.record);
+        let record = records.find(|record| record.is_unwatched() && !record.still_down)?;
         Some(Stamp::from_micros(record.at)).filter(|began| self.session.now().since(*began) < REACH)
     }
 

@@ -5,7 +5,7 @@ use crate::model::claim::ClaimWord;
 use crate::model::tools::chain::VolumeChain;
 use crate::model::units::joined;
 use crate::model::{Item, NodeName, Primitive, ReplicaVolume, Takeover};
-use crate::session::DurationRecord;
+use crate::session::ledger::OutageEntry;
 use crate::text::clock::moment;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone, list_lines};
 use crate::wire::Stamp;
@@ -95,14 +95,14 @@ fn part_row(app: &App, part: &Primitive, volumes: &[&VolumeChain]) -> Vec<(Tone,
 }
 
 fn put_outages(app: &App, context: &PageContext<'_>, service: &Item, page: &mut PageBuilder) {
-    let outages = app.outages_of(service, MAX_OUTAGES);
+    let outages: Vec<_> = app.ledger().outages_of(service.id()).take(MAX_OUTAGES).collect();
     if outages.is_empty() {
         page.note("none measured; press H to read the nodes' records");
     }
 
-    let row = |record: &DurationRecord| {
+    let row = |entry: &OutageEntry| {
+        let (record, figure) = (&entry.record, entry.figure()?);
         let at = moment(Stamp::from_micros(record.at), context.now, context.utc_offset_s);
-        let figure = app.session.figure_of_record(record)?;
         let downtime = format!("down {}{}", if figure.is_running { "at least " } else { "" }, figure.length);
         Some(vec![(Tone::Dim, at), (Tone::Accent, downtime), (Tone::Plain, record.title.clone())])
     };

@@ -5,7 +5,7 @@ use core::time::Duration;
 use crate::app::App;
 use crate::pages::action::{exact_span, timeline, took};
 use crate::pages::phases;
-use crate::session::outage_figure::OutageFigure;
+use crate::session::ledger::{EntrySource, OutageFigure};
 use crate::text::clock::date;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
@@ -18,18 +18,18 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         timeline(&mut page, outage, app.session.now(), context.utc_offset_s);
         page.blank();
     }
-    let incidents: Vec<_> = app.session.recorded_times().collect();
-    for past in app.times() {
+    for entry in app.session.ledger().entries() {
+        let past = &entry.record;
         let at = Stamp::from_micros(past.at);
         let start = Line::of(Tone::Dim, format!("{} {}  ", date(at, context.utc_offset_s), context.time(at)));
-        if let Some(incident) = incidents.iter().find(|incident| incident.time == *past) {
-            page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, &incident.effect));
+        if let EntrySource::History { effect, phases } = &entry.source {
+            page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, effect));
             page.note("from the nodes' records");
-            phases::put(&mut page, 2, &incident.phases);
+            phases::put(&mut page, 2, phases);
             page.blank();
             continue;
         }
-        let figure = app.session.figure_of_record(past);
+        let figure = entry.figure();
         let length = exact_span(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
         // The length of an outage would be a second figure beside its downtime.
@@ -42,15 +42,15 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         if let Some(result) = result {
             line = line.and(tone, result).then(if figure.is_some() { ", " } else { "" });
         }
-        if let Some(OutageFigure { service, length, is_running, .. }) = &figure {
+        if let Some(OutageFigure { service, length, is_running, .. }) = figure {
             let length = if *is_running { format!("at least {length}") } else { length.with_bounds() };
             line = line.and(Tone::Accent, format!("{service} down {length}"));
         }
         page.hanging(start, line);
-        phases::put(&mut page, 2, &figure.map_or_default(|figure| figure.phases));
+        phases::put(&mut page, 2, figure.map_or(&[], |figure| &figure.phases));
         page.blank();
     }
-    if app.times().next().is_none() && app.session.actions().stopwatch().running().is_none() {
+    if app.session.ledger().entries().next().is_none() && app.session.actions().stopwatch().running().is_none() {
         page.put(Line::of(Tone::Dim, "nothing measured yet"));
     }
     page.blank();

@@ -147,12 +147,13 @@ impl App {
             return Some(Caption::new(Tone::Bad, format!("{id} has failed on {node}")));
         }
         let service = *down.first()?;
-        let cause = self.first_cause(service);
+        let ids: Vec<_> = down.iter().map(|service| service.id()).collect();
+        let causes = self.cluster().causes_of(&ids, self.shown_at());
+        let cause = *causes.first()?;
         if let Some(step) = self.last_step(service).filter(|_| cause.is_none_or(reason::can_pass)) {
             return Some(Caption::new(Tone::Warn, step));
         }
-        let alike = down.iter().filter(|other| self.first_cause(other) == cause);
-        let names: Vec<_> = alike.map(|service| service.id()).collect();
+        let names: Vec<_> = ids.iter().zip(&causes).filter(|(_, own)| **own == cause).map(|(id, _)| *id).collect();
         Some(Caption::new(Tone::Bad, self.why_down(&names, cause)))
     }
 

@@ -3,7 +3,7 @@
 use super::Recovery;
 use crate::app::App;
 use crate::sequence::drill::measured::TimeSpan;
-use crate::session::outage_figure::OutageFigure;
+use crate::session::ledger::OutageFigure;
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,7 +20,7 @@ impl App {
     pub fn stage_figure(&self, recovery: Option<&Recovery<'_>>) -> Option<StageFigure> {
         let (client, now) = (self.session.client(), self.shown_at());
         let since = recovery.map_or(now, |recovery| recovery.began);
-        let running = self.session.running_figure(now).filter(|figure| figure.is_of_client);
+        let running = self.ledger().running_figure().filter(|figure| figure.is_of_client).cloned();
         let outage = running.or_else(|| recovery?.figure.clone())?;
         let forecast = self.session.drill().and_then(|drill| {
             let running = drill.course.current.as_ref().map(|current| &current.fault.plan);

@@ -1,7 +1,7 @@
 //! What the stage shows: the services on each node, and the last outage.
 //!
-//! The stage has no data of its own. It is derived from the model, the answers about the next failover and the
-//! stopwatch; `ui/stage` draws it.
+//! The stage has no data of its own. It is derived from the model, the answers about the next failover, the
+//! stopwatch and the ledger of outages; `ui/stage` draws it.
 
 mod caption;
 mod client;

@@ -1,34 +1,16 @@
-//! Why a service stays down: the first cause that `status` names, in the words of an audience.
+//! Why a service stays down: the cause of its explanation, in the words of an audience.
 
 use super::caption::with_verb;
 use crate::app::App;
-use crate::model::cluster::findings::Severity;
 use crate::model::units::list;
-use crate::model::{Finding, Item, ResourceId, Rule, Topic};
+use crate::model::{Finding, ResourceId, Rule, Topic};
 
 /// Whether a cause also shows between two steps of a recovery, as a node that is offline does.
 pub(super) fn can_pass(cause: &Finding) -> bool {
     !matches!(cause.rule, Rule::NoQuorum | Rule::WaitsForAll | Rule::DrbdNoGoodCopy)
 }
 
-/// Whether a finding stands in place of those about single services.
-fn stops_all(problem: &Finding) -> bool {
-    matches!(problem.rule, Rule::NoQuorum | Rule::WaitsForAll | Rule::StopAllResources)
-        || problem.is(Rule::ResourceStopped, &Topic::Cluster)
-}
-
 impl App {
-    /// The finding under which `status` lists a service; `None`: it has none yet.
-    pub(super) fn first_cause(&self, service: &Item) -> Option<&Finding> {
-        let (problems, outline) = (self.cluster().findings(), self.cluster().outline());
-        let is_own = |id: &ResourceId| id == service.id() || service.primitives().any(|part| part.id == *id);
-        let own = problems.iter().position(|problem| {
-            problem.severity == Severity::Critical && problem.subject.resource().is_some_and(is_own)
-        });
-        let position = own.or_else(|| problems.iter().position(stops_all))?;
-        problems.get(outline.link(position).map_or(position, |link| link.first))
-    }
-
     /// For a cause without plainer words, the sentence has the title of its finding.
     pub(super) fn why_down(&self, services: &[&ResourceId], cause: Option<&Finding>) -> String {
         let down = format!("{} down", with_verb(services, ["is", "are"]));

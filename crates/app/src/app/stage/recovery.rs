@@ -8,7 +8,7 @@ use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::pages::phases;
 use crate::session::actions::Stage;
 use crate::session::client::is_service;
-use crate::session::outage_figure::{OutageFigure, is_down};
+use crate::session::ledger::OutageFigure;
 use crate::text::Tone;
 use crate::wire::Stamp;
 
@@ -54,6 +54,11 @@ impl PhaseTick {
             _ => PhaseLength::STARTING,
         })
     }
+}
+
+/// While the display is paused, the stopwatch goes on: what happened after `now` does not count.
+fn is_down(service: &ServiceOutage, now: Stamp) -> bool {
+    service.back.is_none_or(|back| back.latest > now)
 }
 
 fn is_open(outage: &OutageTimeline, now: Stamp) -> bool {
@@ -105,7 +110,7 @@ impl App {
         Some(Recovery {
             title: &outage.title,
             began: outage.began,
-            figure: self.session.figure_of(outage, now),
+            figure: self.ledger().figure_of(outage).cloned(),
             services,
             phases,
         })

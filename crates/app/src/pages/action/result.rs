@@ -10,7 +10,7 @@ use crate::model::phrases::DATA_LOSS;
 use crate::pages::phases;
 use crate::session::Session;
 use crate::session::actions::{CurrentAction, Stage};
-use crate::session::outage_figure::OutageFigure;
+use crate::session::ledger::OutageFigure;
 use crate::session::undo_list::undo_refusal;
 use crate::syntax::to_command;
 use crate::text::clock::{span, time, unseen_text};
@@ -29,7 +29,7 @@ pub(super) fn put(
     let Stage::Over { plan, verdict, course } = &current.stage else { return &[] };
     let outage = outage_now(session, plan, course.as_ref());
     page.put(verdict_line(current, plan, verdict, outage, session));
-    if let Some(figure) = outage.and_then(|outage| session.figure_of(outage, session.now()))
+    if let Some(figure) = outage.and_then(|outage| session.ledger().figure_of(outage))
         && page.layout() == CommandLayout::Folded
     {
         phases::put(page, 2, &figure.phases);
@@ -130,8 +130,8 @@ fn verdict_line(
     let is_done = matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings);
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(is_done, &span(verdict.took))));
-    let figure = outage.and_then(|outage| session.figure_of(outage, session.now()));
-    if let Some(OutageFigure { service, length, is_running, .. }) = &figure {
+    let figure = outage.and_then(|outage| session.ledger().figure_of(outage));
+    if let Some(OutageFigure { service, length, is_running, .. }) = figure {
         line = if *is_running {
             line.and(Tone::Bad, format!(", {service} still down, {length} so far"))
         } else {

@@ -4,13 +4,12 @@ use core::time::Duration;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::{Actions, MAX_TIMES, Stage};
+use super::{Actions, Stage};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, OutageTimeline, Outcome, stored_end};
 use crate::history::TimeSpan;
+use crate::model::Text;
 use crate::model::tools::outage::downtime::DowntimeSource;
-use crate::model::{ResourceId, Text};
-use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
@@ -124,7 +123,7 @@ impl DurationRecord {
         !self.kind.is_empty() && self.kind != UNWATCHED
     }
 
-    fn is_move(&self) -> bool {
+    pub(crate) fn is_move(&self) -> bool {
         ["move ", "standby "].iter().any(|kind| self.kind.starts_with(kind))
     }
 
@@ -151,7 +150,8 @@ impl DurationRecord {
     /// The duration of an outage measured by the stopwatch.
     pub fn of(cluster: &str, kind: &str, outage: &OutageTimeline) -> Self {
         let end = outage.ended.unwrap_or(outage.began);
-        let longest = outage.longest(end);
+        let parts = outage.down.iter().map(|(id, part)| (id, part.span(end)));
+        let longest = parts.max_by_key(|(id, downtime)| (outage.down[*id].back.is_none(), downtime.most()));
         let back = longest.and_then(|(id, _)| outage.down.get(id)?.back);
         Self {
             cluster: cluster.to_owned(),
@@ -169,7 +169,7 @@ impl DurationRecord {
 }
 
 /// The kind of an action: what is done to which resource; the target node does not matter.
-pub(super) fn kind(intent: &Intent) -> String {
+pub(in crate::session) fn kind(intent: &Intent) -> String {
     match intent {
         Intent::Move { resource, .. } => format!("move {resource}"),
         Intent::Standby(_, on) => format!("standby {on:?}"),
@@ -179,46 +179,11 @@ pub(super) fn kind(intent: &Intent) -> String {
     }
 }
 
-impl Session {
-    /// The durations in this cluster, newest first: of this and earlier sessions, and of the history once that is read.
-    pub fn times(&self) -> impl Iterator<Item = &DurationRecord> {
-        let mut times: Vec<_> = self.unsorted_times().collect();
-        times.sort_by_key(|time| core::cmp::Reverse(time.at));
-        times.into_iter()
-    }
-
-    /// Those that the stopwatch has measured.
-    pub(crate) fn measured_times(&self) -> impl Iterator<Item = &DurationRecord> {
-        let cluster = self.context.name();
-        self.actions.times.iter().rev().filter(move |time| time.cluster == cluster)
-    }
-
-    /// The last successful action of the same kind. Edits differ too much to have one.
-    pub fn last_duration(&self, intent: &Intent) -> Option<&DurationRecord> {
-        let kind = kind(intent);
-        // After a gap, the duration is that of the gap.
-        let is_seen = |time: &DurationRecord| {
-            time.sourced_downtime().is_none_or(|down| down.source() == DowntimeSource::Watching)
-        };
-        self.measured_times()
-            .find(|time| time.kind == kind && time.is_measure() && is_seen(time))
-            .filter(|_| !intent.is_edit())
-    }
-
-    /// The last downtime of one of these services during a move; `None`: unknown.
-    pub fn last_downtime(&self, services: &[ResourceId]) -> Option<Downtime> {
-        let is_of_service =
-            |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
-        let mut times = self.measured_times().filter(|time| time.is_move() && time.is_measure() && time.has_figure());
-        self.downtime_in(times.find(|time| is_of_service(time))?)
-    }
-}
-
 impl Actions {
     /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
     pub(super) fn store_times(&mut self, context: &mut SessionContext) {
-        for outage in self.stopwatch.take_entries() {
-            self.store_time(&outage, context);
+        for (timeline, entry) in self.stopwatch.take_entries() {
+            self.store_time(&entry, timeline, context);
         }
     }
 
@@ -228,13 +193,14 @@ impl Actions {
         if let Some(Stage::Over { course: Some(outage), .. }) = self.current.as_ref().map(|current| &current.stage)
             && outage.ended.is_some()
         {
+            let timeline = outage.began;
             for entry in outage.entries() {
-                self.store_time(&entry, context);
+                self.store_time(&entry, timeline, context);
             }
         }
     }
 
-    fn store_time(&mut self, outage: &OutageTimeline, context: &mut SessionContext) {
+    fn store_time(&mut self, outage: &OutageTimeline, timeline: Stamp, context: &mut SessionContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
         let kind = match plan {
@@ -251,24 +217,7 @@ impl Actions {
         {
             time.outcome = Some(verdict.outcome.word().to_owned());
         }
-        if let Some(earlier) = self.times.iter_mut().rev().find(|earlier| earlier.is_same(&time)) {
-            time.kind.clone_from(&earlier.kind);
-            time.outcome = time.outcome.or_else(|| earlier.outcome.clone());
-            if let Some(recorded) =
-                earlier.down.filter(|down| down.source() == DowntimeSource::Records && !time.still_down)
-            {
-                time.down = Some(recorded);
-            }
-            if *earlier == time {
-                return;
-            }
-            *earlier = time.clone();
-        } else {
-            if self.times.len() >= MAX_TIMES {
-                self.times.pop_front();
-            }
-            self.times.push_back(time.clone());
-        }
-        context.effects.push(Effect::KeepTime(time));
+        let line = self.ledger.conclude(time, timeline, context.situation());
+        context.effects.extend(line.map(Effect::KeepTime));
     }
 }

@@ -65,7 +65,8 @@ impl Actions {
 
     /// Loads the state files of earlier sessions, for all clusters.
     pub(crate) fn load_history(&mut self, leftovers: Vec<JournalEntry>, times: Vec<DurationRecord>) {
-        (self.past_leftovers, self.times, self.leftovers_offered) = (leftovers, times.into(), false);
+        (self.past_leftovers, self.leftovers_offered) = (leftovers, false);
+        self.ledger.load(times);
     }
 
     /// Offers to undo what earlier sessions left over, once the cluster is known. Changes that no longer exist are removed from

@@ -4,14 +4,13 @@ pub(super) mod audit;
 mod edit;
 mod flow;
 mod leftovers;
-mod measured;
 mod previewing;
 pub(crate) mod quit;
 mod unattended;
 mod undo_list;
 
 use core::time::Duration;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
 use super::effect::Effect;
 use crate::action::intent::Intent;
@@ -29,20 +28,15 @@ use crate::situation::remark::Refusal;
 use crate::text::LineEdit;
 use crate::wire::{RunId, Stamp};
 
-pub(super) use audit::DurationRecord;
-pub(crate) use measured::RecordedTime;
 pub(super) use previewing::PreviewQueries;
 pub use undo_list::StoreReading;
 use undo_list::UndoList;
-
-/// The number of stored durations.
-const MAX_TIMES: usize = 200;
 
 /// The state of actions.
 #[derive(Debug, Default)]
 pub struct Actions {
     pub(crate) stopwatch: Stopwatch,
-    recorded_times: Vec<RecordedTime>,
+    pub(super) ledger: super::ledger::OutageLedger,
     pub(crate) current: Option<CurrentAction>,
     pub(crate) edits: Box<edit::Edits>,
     pub(crate) undo_list: UndoList,
@@ -67,7 +61,6 @@ pub struct Actions {
     pub(crate) shows_commands: bool,
     /// When the last action got its verdict.
     pub(crate) finished_at: Stamp,
-    times: VecDeque<DurationRecord>,
 }
 
 /// An entry in a menu of actions.

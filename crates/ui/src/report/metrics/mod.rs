@@ -147,13 +147,13 @@ fn add_copies(metrics: &mut Exposition<'_>, set: &CopySet) {
 
 fn add_downtimes(metrics: &mut Exposition<'_>, session: &Session) {
     let mut services = BTreeSet::new();
-    for record in session.times().filter(|record| !record.still_down) {
-        if let (Some(service), Some(downtime)) = (&record.service, record.down)
+    for entry in session.ledger().outages().filter(|entry| !entry.record.still_down) {
+        if let (Some(service), Some(downtime)) = (&entry.service, entry.record.down)
             && services.insert(service)
         {
             metrics.add(&families::DOWNTIME, [service, &"lower"], downtime.least().as_secs_f64());
             metrics.add(&families::DOWNTIME, [service, &"upper"], downtime.most().as_secs_f64());
-            metrics.add(&families::DOWNTIME_AT, [service], Stamp::from_micros(record.at).secs() as f64);
+            metrics.add(&families::DOWNTIME_AT, [service], Stamp::from_micros(entry.record.at).secs() as f64);
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::model::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover, units};
 use crate::pages::drill::span_text;
 use crate::pages::phases as bar;
-use crate::session::outage_figure::OutageFigure;
+use crate::session::ledger::OutageFigure;
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols::{self, Symbols};

@@ -110,7 +110,7 @@ impl TimeChart {
 
 /// How many seconds ago the last outages began.
 fn failover_ages(scene: &Scene<'_>) -> impl Iterator<Item = f64> {
-    let ended = scene.app.newest_outages(MAX_MARKS, |_| true).into_iter().map(|record| Stamp::from_micros(record.at));
+    let ended = scene.app.ledger().outages().take(MAX_MARKS).map(|entry| Stamp::from_micros(entry.record.at));
     let running = scene.app.session.actions().stopwatch().running().filter(|outage| !outage.down.is_empty());
     let now = scene.now;
     ended

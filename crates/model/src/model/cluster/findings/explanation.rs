@@ -166,6 +166,25 @@ impl Cluster {
         Some(OpenIncident::of(self, &index, group, now)?.explain())
     }
 
+    /// Why each of these services is down: the cause of the critical incident that is about it, or else of the first in its scope.
+    pub fn causes_of(&self, services: &[&ResourceId], now: Stamp) -> Vec<Option<&Finding>> {
+        let index = ResourceIndex::of(self);
+        let critical = self.outline().groups.iter().filter(|group| group.severity == Severity::Critical);
+        let incidents: Vec<_> = critical.filter_map(|group| OpenIncident::of(self, &index, group, now)).collect();
+        let mut causes = Vec::new();
+        for id in services {
+            let (scope, asked) = (ExplanationScope::Resource((*id).clone()), InvolvedThings::of_resource(&index, id));
+            let is_own = |problem: &&Finding| {
+                let root = problem.subject.resource().and_then(|part| index.root(part));
+                problem.rule != Rule::FirstFailure && root.is_some_and(|root| root.id() == *id)
+            };
+            let own = incidents.iter().find(|incident| incident.problems.iter().any(is_own));
+            let incident = own.or_else(|| incidents.iter().find(|incident| incident.is_in(&scope, &asked)));
+            causes.push(incident.map(|incident| &self.findings()[incident.group.lead]));
+        }
+        causes
+    }
+
     /// The incidents in a scope, the worst first. One that is an entry of an earlier one is left out.
     pub fn explanations(&self, scope: &ExplanationScope, now: Stamp) -> Vec<IncidentExplanation> {
         let index = ResourceIndex::of(self);

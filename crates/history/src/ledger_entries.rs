@@ -1,13 +1,13 @@
-//! Where hatui has measured a downtime itself, the history shows that figure.
+//! The downtimes of the records beside the entries of the monitor's ledger: which are the same, and which figure is better.
 
 use core::time::Duration;
 
 use super::History;
-use super::downtime::{Interruption, ServiceDowntime, TimeSpan};
-use crate::model::Text;
-use crate::model::tools::outage::downtime::{Downtime, DowntimeSource, PhaseLength};
+use super::downtime::{Interruption, LikelyTime, ServiceDowntime, TimeSpan};
+use crate::model::tools::outage::downtime::{Downtime, DowntimeSource, PhaseLength, TimeRange};
+use crate::model::{NodeName, Text};
 
-/// How far the clocks of this host and of the nodes may differ. The least that gives a match counts.
+/// How far the clocks of this host and of the nodes may differ after their correction. The least that gives a match counts.
 const CLOCK_MARGINS: [Duration; 2] = [Duration::ZERO, Duration::from_secs(3)];
 
 /// A measurement that is this much vaguer than the records was made while hatui had no data.
@@ -23,7 +23,7 @@ const LATEST_NOTICE: Duration = Duration::from_secs(15);
 #[derive(Debug)]
 pub struct MeasuredDowntime {
     pub resource: Text,
-    /// The outage in which it was measured.
+    /// The outage in which it was measured, on the nodes' clock.
     pub outage: TimeSpan,
     pub downtime: Downtime,
     /// Whether it adds up all interruptions in its period, as an action does.
@@ -44,7 +44,7 @@ impl History {
                 down.interruption == Interruption::Down
                     && down.began.latest <= entry.outage.to + margin
                     && entry.outage.from <= down.likely.to + margin
-                    && self.ledger.is_part(&entry.resource, &down.service)
+                    && self.courses.is_part(&entry.resource, &down.service)
             };
             let own: Vec<_> = self.downtimes().enumerate().filter(|(_, down)| is_own(down)).collect();
             if !own.is_empty() {
@@ -89,32 +89,56 @@ impl History {
             })
     }
 
-    /// Keeps the figures of an earlier reading where this one lacks records, and cannot tell them better.
-    pub fn keep_figures_of(&mut self, earlier: &Self) {
+    /// Keeps the downtimes of earlier readings where this one lacks records, and cannot tell them better.
+    pub fn keep_downtimes<'a>(&mut self, earlier: impl Iterator<Item = &'a ServiceDowntime>) {
         if self.unread.is_empty() {
             return;
         }
+        let is_same = |one: &ServiceDowntime, other: &ServiceDowntime| {
+            one.service == other.service && one.interruption == other.interruption && one.likely.overlaps(other.likely)
+        };
+        let mut earlier: Vec<_> = earlier.filter(|old| old.length().is_some()).collect();
+        earlier.dedup_by(|one, other| is_same(one, other) && one.likely == other.likely);
         for downtime in self.incidents.iter_mut().flat_map(|incident| &mut incident.downtimes) {
-            let is_same = |old: &&ServiceDowntime| {
-                old.service == downtime.service
-                    && old.interruption == downtime.interruption
-                    && old.likely.overlaps(downtime.likely)
-            };
-            let same: Vec<&ServiceDowntime> = earlier.downtimes().filter(is_same).collect();
+            let same: Vec<_> = earlier.iter().filter(|old| is_same(old, downtime)).collect();
             if let [old] = same[..]
-                && let Some(known) = old.length().filter(|_| !old.is_measured())
-                && downtime.length().is_none_or(|new| known.width() <= new.width())
+                && downtime.length().zip(old.length()).is_none_or(|(new, known)| known.width() <= new.width())
             {
                 downtime.clone_from(old);
+            }
+        }
+        for old in earlier {
+            if !self.downtimes().chain(&self.courses.carried).any(|known| is_same(old, known)) {
+                self.courses.carried.push(old.clone());
             }
         }
         self.add_up();
     }
 
+    /// Counts a downtime that hatui has measured, and that the records which were read lack.
+    fn carry(&mut self, measurement: &MeasuredDowntime) {
+        let Some(service) = self.courses.service_of(&measurement.resource) else { return };
+        let likely =
+            TimeSpan { from: measurement.outage.to.before(measurement.downtime.middle()), ..measurement.outage };
+        if self.courses.carried.iter().any(|known| known.service == service.id && known.likely.overlaps(likely)) {
+            return;
+        }
+        let began = LikelyTime::latest(TimeRange::at(likely.from));
+        let mut downtime = ServiceDowntime::new(&service.id, service.kind, &NodeName::new(""), began);
+        (downtime.likely, downtime.measured) = (likely, Some(measurement.downtime));
+        self.courses.carried.push(downtime);
+    }
+
     /// As in the header of the monitor, the longest downtime of its resources is that of a service.
     pub fn use_measurements(&mut self, measurements: &[MeasuredDowntime]) {
-        for measurement in measurements.iter().filter(|own| own.downtime.source() == DowntimeSource::Watching) {
-            let Some(position) = measurement.measured_among(&self.downtimes_in(measurement)) else { continue };
+        for measurement in measurements {
+            let own = self.downtimes_in(measurement);
+            if own.is_empty() && !self.unread.is_empty() && measurement.downtime.as_shown().is_some() {
+                self.carry(measurement);
+                continue;
+            }
+            let is_watched = measurement.downtime.source() == DowntimeSource::Watching;
+            let Some(position) = measurement.measured_among(&own).filter(|_| is_watched) else { continue };
             if let Some(downtime) = self.incidents.iter_mut().flat_map(|incident| &mut incident.downtimes).nth(position)
                 && downtime.measured.is_none_or(|other| other.most() < measurement.downtime.most())
             {
