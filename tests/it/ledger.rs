@@ -119,7 +119,7 @@ async fn history_ends_at_the_present_of_the_nodes() {
         assert!(history.until.since(START).abs_diff(watched) < Duration::from_secs(3), "{}", history.period());
         assert!(history.gaps.iter().any(|gap| gap.contains("this machine's clock")), "{:?}", history.gaps);
         let newest = history.incidents.last().and_then(|incident| incident.worst_downtime()).unwrap();
-        assert!(newest.span().from > START && newest.is_measured(), "{newest:?}");
+        assert!(newest.span().to > START && newest.is_measured(), "{newest:?}");
         assert_eq!(newest.shown_length(), ledger.last_figure().unwrap().length.as_shown());
         assert_eq!(titles(&session).len(), before + 1, "{:?}", titles(&session));
     }
@@ -166,5 +166,41 @@ async fn loss_of_an_idle_node_is_not_the_cause_of_a_later_outage() {
         }
         session.pass(Duration::from_mins(1)).await;
         assert_eq!(titles(&session), [title]);
+    }
+}
+
+/// Each entry with a downtime of a service, as its title and its kind.
+fn causes_of(session: &Session, service: &str) -> Vec<(String, String)> {
+    let own = session.app.ledger().outages().filter(|entry| entry.service.as_ref().unwrap().as_str() == service);
+    own.map(|entry| (entry.record.title.clone(), entry.record.kind.clone())).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn crash_during_an_action_is_not_its_downtime() {
+    let mut session = start("three-nodes", START).await;
+    session.demo.with_sim(|sim| sim.slow_down_operation("nfs-server", "stop", Duration::from_secs(15)));
+    watch(&mut session, 5).await;
+    let intent = hatui_action::syntax::parse("resource move nfs ha-node-2", session.app.session.situation()).unwrap();
+    for effect in session.app.preview_action(&intent) {
+        session.perform(effect);
+    }
+    session.confirm("the move").await;
+    session.pass(Duration::from_secs(2)).await;
+    inject(&session, FaultTarget::Resource("batch".to_owned()));
+    session.pass(Duration::from_mins(3)).await;
+    assert_eq!(causes_of(&session, "batch"), [("batch failed".to_owned(), String::new())]);
+    assert_eq!(causes_of(&session, "nfs"), [(intent.title(), "move nfs".to_owned())]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn crash_and_loss_at_about_the_same_time_each_cause_their_own_outage() {
+    for wait in [0, 3, 6] {
+        let mut session = start("three-nodes", START).await;
+        inject(&session, FaultTarget::Resource("batch".to_owned()));
+        session.pass(Duration::from_secs(wait)).await;
+        inject(&session, FaultTarget::Power(1));
+        session.pass(Duration::from_mins(3)).await;
+        assert_eq!(causes_of(&session, "batch")[0].0, "batch failed", "{wait} s");
+        assert_eq!(causes_of(&session, "db-ip")[0].0, "ha-node-2 lost", "{wait} s");
     }
 }

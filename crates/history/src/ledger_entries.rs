@@ -81,12 +81,12 @@ impl History {
         is_better.then(|| recorded.within(known.least(), recorded.most()))
     }
 
-    /// Whether all records were read, and they have the length of a downtime in a period.
+    /// Whether all records were read, and they have a downtime in a period, and the length of each.
     pub fn tells_all_of(&self, period: TimeSpan) -> bool {
-        self.unread.is_empty()
-            && self.downtimes().any(|down| {
-                down.interruption == Interruption::Down && down.length().is_some() && down.likely.overlaps(period)
-            })
+        let is_within =
+            |down: &&ServiceDowntime| down.interruption == Interruption::Down && down.likely.overlaps(period);
+        let mut within = self.downtimes().filter(is_within).peekable();
+        self.unread.is_empty() && within.peek().is_some() && within.all(|down| down.length().is_some())
     }
 
     /// Keeps the downtimes of earlier readings where this one lacks records, and cannot tell them better.

@@ -96,6 +96,7 @@ impl Timeline {
                 timeline.pacemaker_logs.entry(node.clone()).or_insert(TimeSpan { from: *begin, to: now }).to = now;
             }
         }
+        timeline.date_tokens_by_stalls();
         timeline.drop_implied(|_| true);
         timeline.runs = SchedulerRuns::in_logs(&timeline.occurrences);
         for cib in &mut records.cibs {
@@ -118,6 +119,19 @@ impl Timeline {
             timeline.members = timeline.logged_members();
         }
         timeline
+    }
+
+    /// A node that stands still misses the token only afterwards. Its peer can have failed at any time meanwhile.
+    fn date_tokens_by_stalls(&mut self) {
+        let stalls: Vec<_> = self.warnings.iter().filter_map(LoggedWarning::stall).collect();
+        for occurrence in &mut self.occurrences {
+            let OccurrenceKind::TokenLost(Some(timeout)) = occurrence.what else { continue };
+            let wait = TimeSpan { from: occurrence.at.before(timeout * 2), to: occurrence.at };
+            let own = stalls.iter().filter(|(node, stall)| **node == occurrence.source.node && stall.overlaps(wait));
+            if let Some(began) = own.map(|(_, stall)| stall.from).min() {
+                occurrence.earliest = Some(occurrence.earliest.unwrap_or(occurrence.at).min(began));
+            }
+        }
     }
 
     fn read_logs(&mut self, mut dated: DatedLogs<'_>, has_inputs: bool) -> NodeClocks {

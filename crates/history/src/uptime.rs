@@ -1,6 +1,7 @@
 //! Follows where each service runs. It is down while one of its resources runs nowhere, or is promoted nowhere.
 
 mod loss_time;
+mod resumption;
 mod services;
 mod signs;
 
@@ -77,6 +78,8 @@ pub(super) struct Uptime<'a> {
     /// The node of each replica of a bundle.
     hosts: BTreeMap<NodeName, NodeName>,
     lost: BTreeMap<NodeName, Cessation>,
+    /// What served on each lost node that may only stand still.
+    suspended: BTreeMap<NodeName, resumption::SuspendedNode>,
     /// The nodes of a split that no fencing has decided.
     apart: BTreeSet<NodeName>,
     /// Whether the records show when the present occurrence began.
@@ -100,6 +103,7 @@ impl<'a> Uptime<'a> {
             planned_on: BTreeMap::new(),
             hosts: BTreeMap::new(),
             lost: BTreeMap::new(),
+            suspended: BTreeMap::new(),
             apart: BTreeSet::new(),
             has_beginning: false,
             open: BTreeMap::new(),
@@ -341,6 +345,7 @@ impl<'a> Uptime<'a> {
     }
 
     pub(super) fn lose_node(&mut self, node: &NodeName, time: TimeRange, stopped: Stopped) {
+        self.suspend(node, time, stopped);
         let failure = self.connection_failure(node);
         let mut earliest = failure.map_or(time.earliest, |failure| failure.range.earliest.min(time.earliest));
         for places in self.serving.values_mut() {

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::history::meaning::{LogWarning, TroubleTopic, WarningKind};
 
+use super::TimeSpan;
 use super::occurrence::RecordName;
 use super::story::{Incident, IncidentKind, Sentence};
 use crate::model::{NodeName, Text};
@@ -71,6 +72,12 @@ impl LoggedWarning {
             text: first_characters(warning.text, MOST_READ).to_owned(),
             count: warning.count as usize,
         }
+    }
+
+    /// The node on which Corosync has stood still, and for how long until this line; `None`: it tells something else.
+    pub(super) fn stall(&self) -> Option<(&NodeName, TimeSpan)> {
+        let length = hatui_parsers::history::meaning::stall_length(&self.text)?;
+        Some((&self.source.node, TimeSpan { from: self.at.before(length), to: self.at }))
     }
 
     fn topic(&self) -> Option<&'static str> {

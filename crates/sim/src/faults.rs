@@ -139,6 +139,7 @@ impl World {
         if machine.powered && machine.frozen != frozen {
             machine.frozen = frozen;
             let partition = machine.partition.filter(|_| !frozen);
+            self.log_freeze(node, frozen);
             self.network_changed(frozen);
             if let Some(partition) = partition {
                 self.soon(200, SimEvent::Schedule(partition));

@@ -12,6 +12,7 @@ mod wording;
 
 use crate::drbd_log::{DrbdLine, Relevance, drbd_line};
 use crate::log::Entry;
+pub use corosync::stall_length;
 use wording::{Verdict, Wording};
 
 /// The meaning of a line.

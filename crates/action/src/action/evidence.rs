@@ -166,6 +166,25 @@ pub(super) fn noticed_at(situation: Situation<'_>, at: Stamp) -> TimeRange {
     TimeRange::between(at.before(situation.cluster.source().map_or_default(crate::model::View::polling_delay)), at)
 }
 
+/// When a service began to stop on these nodes, if the status requested at `at` was the first to show it. That is late if the
+/// status came from another node, which had fallen silent.
+pub(super) fn stop_time(situation: Situation<'_>, id: &ResourceId, nodes: &BTreeSet<NodeName>, at: Stamp) -> TimeRange {
+    let own = operations_of(situation, id).filter(|operation| nodes.contains(&operation.node));
+    let stops = own.filter(|operation| matches!(operation.task, Task::Stop | Task::Demote));
+    let started = last_start(situation, id, nodes).map(|start| begin_of(start, situation));
+    let began = stops.map(|stop| begin_of(stop, situation)).filter(|began| Some(*began) > started).max();
+    match began.filter(|began| (SECOND + CLOCK_ERROR..DETECTION_DELAY).contains(&at.since(*began))) {
+        Some(began) => TimeRange::between(began, began + SECOND + CLOCK_ERROR),
+        None => noticed_at(situation, at),
+    }
+}
+
+/// Whether the status has an operation that began in the second of this time, or later.
+pub(super) fn has_operation_since(situation: Situation<'_>, at: Stamp) -> bool {
+    let mut all = situation.status().into_iter().flat_map(|status| &status.operations);
+    all.any(|operation| begin_of(operation, situation) + SECOND > at)
+}
+
 /// The latest time of what a node has recorded in this second, if the status requested at `at` was the first to show it.
 pub(super) fn recorded_by(second: Option<Stamp>, at: Stamp) -> Stamp {
     second.map_or(at, |second| at.min(second + SECOND + CLOCK_ERROR))

@@ -131,6 +131,11 @@ impl ServiceSnapshot {
         stops.map(|failure| &failure.resource)
     }
 
+    /// Whether a recurring monitor has found a part failed since an earlier observation.
+    pub(super) fn has_crashed_since(&self, id: &ResourceId, before: &Self) -> bool {
+        self.failed.difference(&before.failed).any(|failure| failure.resource == *id && !failure.window.is_zero())
+    }
+
     /// Whether a service should run, and does not.
     pub(super) fn is_down(&self, id: &ResourceId) -> bool {
         self.wanted.contains(id) && self.serving.get(id).is_some_and(BTreeSet::is_empty)
@@ -194,10 +199,19 @@ impl ServiceSnapshot {
         moves
     }
 
-    /// Whether a node is a member with a service that it had at an earlier observation, or had none then.
+    /// The nodes whose last fencing has ended in a period, each with that time.
+    pub(super) fn fencings_in(&self, period: TimeRange) -> impl Iterator<Item = (&NodeName, Stamp)> {
+        let dated = self.fenced.iter().filter_map(|(node, at)| Some((node, (*at)?)));
+        dated.filter(move |(_, at)| (period.earliest..period.latest).contains(at))
+    }
+
+    /// Whether a node is a member with a service that it had at an earlier observation, or had none then. One that was fenced
+    /// meanwhile has started it again.
     pub(super) fn has_kept_running(&self, node: &NodeName, earlier: &Self) -> bool {
         let mut own = earlier.serving.iter().filter(|(_, on)| on.contains(node)).peekable();
         !self.lost.contains(node)
+            && self.fenced.get(node).copied().flatten()
+                <= earlier.fenced.get(node).copied().flatten().map(|at| at + FENCING_TIME_ERROR)
             && (own.peek().is_none() || own.any(|(id, _)| self.serving.get(id).is_some_and(|on| on.contains(node))))
     }
 
@@ -250,7 +264,8 @@ impl ServiceSnapshot {
             }
             _ if all_lost => evidence::loss_time(situation, &lost, at),
             (_, Some(window)) => TimeRange::between(at.before(window), at),
-            _ => evidence::silence_time(situation, id, on, at).unwrap_or(evidence::noticed_at(situation, at)),
+            _ => evidence::silence_time(situation, id, on, at)
+                .unwrap_or_else(|| evidence::stop_time(situation, id, on, at)),
         };
         Some(DownService { id, from, back: None, lost })
     }

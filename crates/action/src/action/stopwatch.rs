@@ -5,24 +5,27 @@
 //! - **That of an action lasts until its verdict**, because another service can stop after the first is back.
 //! - **A loss is a suspicion until the cluster acts on it.** If the node turns out to be a member with its services,
 //!   the losing side of a split has reported the loss. All that was noted since then is withdrawn, and never stored.
+//! - **A node that was silent while it was lost has not served**, and the first status after its return is that of before.
 //! - **Outages that overlap are one timeline.** `entries.rs` divides it for the lists of the services.
 
 mod entries;
 mod phases;
+mod returns;
 mod timeline;
 
 use core::time::Duration;
 
 pub use phases::{PhaseHints, PhaseLength, phase_lengths, stored_end, stored_phase_lengths};
-use timeline::FLAP_TIME;
+use returns::NodeReturns;
 pub(crate) use timeline::PhaseMark;
 pub use timeline::ServiceInterruption;
+use timeline::{FLAP_TIME, ReturnReport};
 pub use timeline::{OutageTimeline, ServiceOutage};
 
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use crate::model::tools::outage::downtime::{Downtime, TimeRange};
-use crate::model::{Freshness, NodeState, ResourceId, Text, View};
+use crate::model::{Freshness, NodeName, NodeState, ResourceId, Text, View};
 use crate::situation::Situation;
 use crate::wire::Stamp;
 
@@ -67,6 +70,7 @@ pub struct Stopwatch {
     gap: Option<(Stamp, Stamp)>,
     /// The last periods without a current status.
     unseen: Vec<TimeRange>,
+    returns: NodeReturns,
     running: Option<OutageTimeline>,
     before_suspicion: Option<BeforeSuspicion>,
     /// Whether an action has begun, and has no verdict yet.
@@ -234,8 +238,14 @@ impl Stopwatch {
     /// Observes the cluster.
     pub fn observe(&mut self, situation: Situation<'_>) {
         self.note_gap(situation);
+        self.returns.observe(situation);
         // A stale status shows no events.
         if !situation.is_live() || situation.cluster.is_catching_up(situation.now) {
+            return;
+        }
+        if self.before.as_ref().is_some_and(|before| self.returns.has_old_status(&before.lost, situation)) {
+            // The gap ends only with a status that counts.
+            self.gap = self.gap.map(|(start, _)| (start, self.reported));
             return;
         }
         let Some(mut snapshot) = observe(situation, self.before.as_ref()) else { return };
@@ -261,7 +271,7 @@ impl Stopwatch {
         let gap_start = self.gap.take_if(|(gap_start, _)| at > *gap_start).map(|(gap_start, _)| gap_start);
         self.note(&before, &snapshot, at, withdrawn_since.into_iter().chain(gap_start).min(), situation);
         for outage in self.finished.iter_mut().filter(|outage| outage.is_down()) {
-            if outage.close(&snapshot, at) {
+            if outage.close(&snapshot, at, situation) {
                 outage.track_recovery(&snapshot, situation);
                 self.updates.push(outage.clone());
             }
@@ -307,7 +317,14 @@ impl Stopwatch {
         let suspects = &self.before.as_ref()?.suspects;
         let is_refuted = |earlier: &mut BeforeSuspicion| {
             let mut own = suspects.difference(&earlier.snapshot.lost);
-            own.any(|node| snapshot.has_kept_running(node, &earlier.snapshot))
+            own.any(|node| {
+                // A silent node has run if it has had a living one fenced.
+                let silence = self.returns.silence_at(node, earlier.until);
+                let has_run = silence.is_none_or(|silence| {
+                    snapshot.fencings_in(silence).any(|(target, at)| self.returns.was_alive_until(target, at))
+                });
+                has_run && snapshot.has_kept_running(node, &earlier.snapshot)
+            })
         };
         let earlier = self.before_suspicion.take_if(is_refuted)?;
         (self.before, self.running) = (Some(earlier.snapshot), earlier.outage);
@@ -427,6 +444,9 @@ impl Stopwatch {
             (is_lost || outage.has(OutagePhase::Lost)) && marks.iter().all(|(phase, _)| *phase != OutagePhase::Stopped);
         let mut previous = outage.marks.last().map_or(outage.began, |mark| mark.at);
         for (phase, subject) in marks {
+            if outage.has_only_thawed(phase, &subject, snapshot, situation) {
+                continue;
+            }
             let time = match phase {
                 OutagePhase::Lost => lost_at.max(outage.began),
                 _ if is_takeover => snapshot.time_of(phase, &subject, at, situation).max(previous).min(at),
@@ -439,42 +459,19 @@ impl Stopwatch {
             outage.retract_stop(id, at, situation);
         }
         let has_gap = gap_start.is_some_and(|start| at.since(start) > Freshness::SILENT);
-        let new_stops: Vec<&ResourceId> = stopped.iter().map(|stopped| stopped.id).collect();
-        for DownService { id, from, back, lost } in stopped {
-            let rank = outage.down.values().map(|part| part.rank + 1).max().unwrap_or_default();
-            let new = || ServiceOutage {
-                rank,
-                service: snapshot.services.get(id).cloned(),
-                ..ServiceOutage::since(from, lost.clone())
-            };
-            let service = outage.down.entry(id.clone()).or_insert_with(new);
-            service.has_gap |= has_gap;
-            if service.ran_on.is_empty() {
-                service.ran_on.extend(before.serving.get(id).into_iter().flatten().cloned());
-            }
-            service.stop_again(from, lost);
-            service.back = service.back.or(back);
-            service.has_vanished =
-                before.serving.get(id).is_some_and(|nodes| evidence::is_erased(situation, id, nodes));
-        }
-        for id in new_stops {
-            outage.date_by_failure(id, snapshot);
-        }
-        let is_busy = outage.has(OutagePhase::Lost);
+        outage.note_stops(stopped, [before, snapshot], at, has_gap, situation);
         let mut has_dropped = false;
-        // A move between two observations: the downtime is below the resolution.
         for id in moves.started {
-            has_dropped |= outage.drop_uninterrupted(id, snapshot, situation);
-            if let Some((service, nodes)) = outage.down.get_mut(id).zip(snapshot.serving.get(id)) {
-                service.has_gap |= has_gap && service.back.is_none();
-                let recorded = evidence::takeover_time(situation, id, nodes, at);
-                // A tool that has hung shows a start late.
-                let is_late = at.since(recorded.latest) > Freshness::LATE;
-                let start = if is_busy || has_gap || is_late { recorded } else { evidence::noticed_at(situation, at) };
-                // A frozen node that is back has started nothing.
-                let start = if start.latest < service.from.earliest { TimeRange::at(at) } else { start };
-                service.back.get_or_insert(TimeRange::between(gap_start.unwrap_or(start.earliest), start.latest));
+            let Some((service, nodes)) = outage.down.get(id).zip(snapshot.serving.get(id)) else { continue };
+            let from = service.from.latest;
+            // An old start on a node that was frozen does not show that it has served.
+            let was_frozen = |node: &NodeName| outage.has_lost(node) && self.returns.silence_at(node, from).is_some();
+            if !nodes.iter().all(was_frozen) && outage.drop_uninterrupted(id, snapshot, situation) {
+                has_dropped = true;
+                continue;
             }
+            let thawed = self.returns.first_after(nodes, from);
+            outage.note_return(id, nodes, ReturnReport { at, gap_start, has_gap, thawed }, situation);
         }
         // An action can also start services that were down before it.
         if !(self.is_acting && snapshot.wanted.iter().any(|id| snapshot.is_down(id))) {

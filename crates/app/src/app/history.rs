@@ -13,6 +13,7 @@ mod story;
 mod timeline;
 mod view;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lanes::TimeLane;
@@ -61,8 +62,8 @@ pub(super) struct HistoryBrowser {
     read_at: Option<Stamp>,
     /// The start of the newest outage that had only an estimate then.
     read_for: Option<Stamp>,
-    /// The nodes that did not report then.
-    absent_at_reading: Vec<NodeKey>,
+    /// The nodes that have been without a status at some time since.
+    absent_since_reading: BTreeSet<NodeKey>,
     /// The last history that was read. It stays during the next reading.
     last: Option<Arc<History>>,
     /// The position in [`DAYS`].
@@ -207,7 +208,7 @@ impl App {
             self.past.state = Some(HistoryState::Reading(0));
             self.past.read_at = Some(self.session.now());
             self.past.read_for = self.newest_estimate();
-            self.past.absent_at_reading = self.unreachable_nodes();
+            self.past.absent_since_reading.clear();
             self.session
                 .context
                 .effects

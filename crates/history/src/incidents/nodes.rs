@@ -433,6 +433,7 @@ impl Narrator<'_> {
         let absence = self.away.get(node).copied().filter(|absence| absence.phase != AbsencePhase::ToBeFenced);
         let Some(absence) = absence else { return };
         self.away.remove(node);
+        self.uptime.resume(node, at);
         let past = self.past_of(node);
         past.threat = None;
         past.last_incident = Some(IncidentMark { id: absence.incident, at });

@@ -30,6 +30,8 @@ pub(crate) struct SimRecords {
     /// The members that each node has last seen.
     members: BTreeMap<Ix, BTreeSet<Ix>>,
     leaving: BTreeSet<Ix>,
+    /// When each node last froze.
+    frozen_at: BTreeMap<Ix, Stamp>,
     /// How often the scheduler of each node has run since its start.
     transitions: BTreeMap<Ix, usize>,
     /// By disk and end.
@@ -86,6 +88,25 @@ impl World {
         let Some(log) = self.records.as_mut().and_then(|records| records.logs.get_mut(&node)) else { return };
         let at = log.last().map_or(self.now, |last| self.now.max(last.at + Duration::from_micros(1)));
         log.insert(SimLogLine { at, program, level: 5, text });
+    }
+
+    /// Notes that a node freezes or thaws. Corosync logs a pause of most of its token timeout.
+    pub(crate) fn log_freeze(&mut self, node: Ix, is_frozen: bool) {
+        let Some(records) = &mut self.records else { return };
+        if is_frozen {
+            records.frozen_at.insert(node, self.now);
+            return;
+        }
+        let pause = records.frozen_at.remove(&node).map_or(0, |since| self.now.since(since).as_millis());
+        let threshold = self.scenario.token_ms * 4 / 5;
+        if self.machines[node].corosync && pause > u128::from(threshold) {
+            let text = format!(
+                "[MAIN  ] Corosync main process was not scheduled (@{}) for {pause}.0000 ms (threshold is {threshold}.0000 ms). \
+                 Consider token timeout increase.",
+                self.now.micros() / 1000
+            );
+            self.write_line(node, "corosync", text);
+        }
     }
 
     /// Logs how the copies of a disk have changed since the last call.

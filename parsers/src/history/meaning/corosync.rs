@@ -1,8 +1,17 @@
 //! The messages of Corosync 2 and 3, of knet, and of the arbiters: the quorum device and Booth.
 
+use core::time::Duration;
+
 use super::Meaning;
 use super::TroubleTopic::{Network, Stall, Watchdog};
 use super::wording::{Wording, echo, gives_up, means, notable, parts, routine, trouble};
+
+/// For how long Corosync has stood still, if this is its message about that.
+pub fn stall_length(message: &str) -> Option<Duration> {
+    let (_, rest) = message.split_once("Corosync main process was not scheduled ")?;
+    let (length, _) = rest.split_once("for ")?.1.split_once(" ms")?;
+    Some(Duration::from_millis(length.split('.').next()?.parse().ok()?))
+}
 
 pub(super) const COROSYNC: &[Wording] = &[
     means("A processor failed~", |[rest, ..]| {

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::timeline::{FLAP_TIME, OutageTimeline, ServiceInterruption, ServiceOutage};
+use super::timeline::{FLAP_TIME, OutageTimeline, PhaseMark, ServiceInterruption, ServiceOutage};
 use crate::action::service_snapshot::OutagePhase;
 use crate::model::tools::outage::downtime::Downtime;
 use crate::model::{ResourceId, Text};
@@ -48,12 +48,40 @@ impl OutageTimeline {
     /// title while this one goes on.
     pub fn entries(&self) -> Vec<Self> {
         let all = self.interrupted_services();
-        if all.len() < 2 {
+        let foreign = all.iter().filter(|service| self.by_action && self.own_event(service).is_some()).count();
+        if all.len() < 2 && foreign == 0 {
             return vec![self.clone()];
+        }
+        let mut entries = Vec::new();
+        if foreign == all.len() {
+            let mut action = self.clone();
+            action.down.retain(|_, part| part.service.is_none());
+            entries.push(action);
         }
         let first = (0..all.len()).min_by_key(|index| (all[*index].rank, all[*index].from));
         let newest = all.into_iter().enumerate().rev().take(MOST_ENTRIES).rev();
-        newest.map(|(index, service)| self.entry_of(service, Some(index) == first)).collect()
+        entries.extend(newest.map(|(index, service)| self.entry_of(service, Some(index) == first)));
+        entries
+    }
+
+    /// The event that has taken a service down, whatever else happened then: its crash, or outside an action the loss of its node.
+    fn own_event(&self, service: &InterruptedService<'_>) -> Option<&PhaseMark> {
+        let near = service.from.before(SAME_CAUSE)..=service.from + SAME_CAUSE;
+        let mut marks = self.marks.iter().filter(|mark| near.contains(&mark.at));
+        let is_own_node =
+            |mark: &PhaseMark| service.parts.values().any(|part| part.lost.iter().any(|node| mark.of == node.as_str()));
+        let loss = marks.clone().find(|mark| mark.phase == OutagePhase::Lost && is_own_node(mark));
+        let first = marks.find(|mark| service.parts.contains_key(&ResourceId::new(&mark.of)));
+        // A stop or a start that fails was asked for by something else.
+        let is_found_by_monitor = |mark: &&PhaseMark| {
+            let part = self.down.get(&ResourceId::new(&mark.of));
+            mark.phase == OutagePhase::Failed && part.is_some_and(|part| part.crashes.contains(&mark.at))
+        };
+        match loss {
+            Some(_) if self.by_action => None,
+            Some(loss) => Some(loss),
+            None => first.filter(is_found_by_monitor),
+        }
     }
 
     fn interrupted_services(&self) -> Vec<InterruptedService<'_>> {
@@ -67,8 +95,10 @@ impl OutageTimeline {
         let mut all: Vec<InterruptedService<'_>> = Vec::new();
         for (service, id, part, own) in stops {
             let from = own.from.latest;
+            // A stop in a gap can have been at its beginning.
+            let earliest = if part.has_gap && part.earlier.is_empty() { own.from.earliest } else { from };
             let goes_on = |last: &&mut InterruptedService<'_>| {
-                self.by_action || last.until.is_none_or(|until| from <= until + FLAP_TIME)
+                self.by_action || last.until.is_none_or(|until| earliest <= until + FLAP_TIME)
             };
             if let Some(last) = all.iter_mut().rfind(|known| known.id == service).filter(goes_on) {
                 last.rank = last.rank.min(part.rank);
@@ -85,11 +115,15 @@ impl OutageTimeline {
     }
 
     fn entry_of(&self, service: InterruptedService<'_>, is_first: bool) -> Self {
+        let own_event = self.own_event(&service);
+        let by_action = self.by_action && own_event.is_none();
+        let is_first = is_first && by_action == self.by_action;
+        let is_other_kind = own_event.zip(self.marks.first()).is_some_and(|(own, first)| own.phase != first.phase);
         let has_own_cause =
-            !is_first && !self.by_action && (service.is_repeated || service.from > self.began + SAME_CAUSE);
+            !is_first && !by_action && (service.is_repeated || is_other_kind || service.from > self.began + SAME_CAUSE);
         let start = if has_own_cause { service.from } else { self.began };
         let began = if is_first { start } else { start + Duration::from_micros(service.rank as u64 + 1) };
-        let ended = if self.by_action { self.ended } else { service.until.or(self.ended) };
+        let ended = if by_action { self.ended } else { service.until.or(self.ended) };
 
         let is_of_other = |subject: &Text| {
             let part = self.down.get(&ResourceId::new(subject));
@@ -101,11 +135,16 @@ impl OutageTimeline {
         let mut marks = self.marks.clone();
         marks.retain(|mark| mark.phase == OutagePhase::Healthy || !is_of_other(&mark.of));
         marks.retain(|mark| mark.at >= start.before(FLAP_TIME) && ended.is_none_or(|ended| mark.at <= ended));
-        let title = match marks.first() {
+        if own_event.is_some_and(|own| own.phase == OutagePhase::Failed) && has_own_cause {
+            marks.retain(|mark| !matches!(mark.phase, OutagePhase::Command | OutagePhase::Lost));
+        }
+        let title = match own_event.or(marks.first()) {
             _ if !has_own_cause && !is_title_of_other => self.title.clone(),
-            Some(mark) if mark.at <= start + FLAP_TIME => Text::from(format!("{} {}", mark.of, mark.phase.word())),
+            Some(mark) if own_event.is_some() || mark.at <= start + FLAP_TIME => {
+                Text::from(format!("{} {}", mark.of, mark.phase.word()))
+            }
             _ => Text::from(format!("{} down", service.id)),
         };
-        Self { title, began, marks, ended, down: service.parts, by_action: self.by_action, more: 0, last: self.last }
+        Self { title, began, marks, ended, down: service.parts, by_action, more: 0, last: self.last }
     }
 }

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::action::evidence;
-use crate::action::service_snapshot::{OutagePhase, ServiceSnapshot};
+use crate::action::service_snapshot::{DownService, OutagePhase, ServiceSnapshot};
 use crate::model::tools::outage::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeName, ResourceId, Text};
 use crate::situation::Situation;
@@ -51,6 +51,8 @@ pub struct ServiceOutage {
     pub(super) lost: BTreeSet<NodeName>,
     /// Whether it has only vanished from the status, without a stop that a node has reported.
     pub(super) has_vanished: bool,
+    /// When a status has shown that a monitor found it failed.
+    pub(super) crashes: Vec<Stamp>,
     /// Where it ran before its first stop.
     pub ran_on: BTreeSet<NodeName>,
     /// Whether it first came back on another node; `None`: it has not come back.
@@ -90,6 +92,7 @@ impl ServiceOutage {
             gap: None,
             lost,
             has_vanished: false,
+            crashes: Vec::new(),
             ran_on,
             has_moved: None,
             noticed: None,
@@ -137,6 +140,18 @@ impl ServiceOutage {
             (self.back, self.lost) = (None, lost);
         }
     }
+}
+
+/// The first status that shows a service as running again.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct ReturnReport {
+    pub(super) at: Stamp,
+    /// The start of a time without data before it; `None`: there was none.
+    pub(super) gap_start: Option<Stamp>,
+    /// Whether that time was long enough to count as a gap.
+    pub(super) has_gap: bool,
+    /// When its node has answered again after a silence; `None`: it has had none.
+    pub(super) thawed: Option<Stamp>,
 }
 
 /// One outage, from the command or the first event to the last recovery.
@@ -202,6 +217,41 @@ impl OutageTimeline {
         }
     }
 
+    /// Begins the downtimes of the parts that went down between two observations.
+    pub(super) fn note_stops(
+        &mut self,
+        stopped: Vec<DownService<'_>>,
+        [before, snapshot]: [&ServiceSnapshot; 2],
+        at: Stamp,
+        has_gap: bool,
+        situation: Situation<'_>,
+    ) {
+        let new_stops: Vec<&ResourceId> = stopped.iter().map(|stopped| stopped.id).collect();
+        for DownService { id, from, back, lost } in stopped {
+            let rank = self.down.values().map(|part| part.rank + 1).max().unwrap_or_default();
+            let new = || ServiceOutage {
+                rank,
+                service: snapshot.services.get(id).cloned(),
+                ..ServiceOutage::since(from, lost.clone())
+            };
+            let service = self.down.entry(id.clone()).or_insert_with(new);
+            service.has_gap |= has_gap;
+            if snapshot.has_crashed_since(id, before) && service.crashes.len() < MAX_MARKS {
+                service.crashes.push(at);
+            }
+            if service.ran_on.is_empty() {
+                service.ran_on.extend(before.serving.get(id).into_iter().flatten().cloned());
+            }
+            service.stop_again(from, lost);
+            service.back = service.back.or(back);
+            service.has_vanished =
+                before.serving.get(id).is_some_and(|nodes| evidence::is_erased(situation, id, nodes));
+        }
+        for id in new_stops {
+            self.date_by_failure(id, snapshot);
+        }
+    }
+
     /// Removes the mark of a stop that has failed. The status shows a stop from its beginning, so the service may
     /// have run until now.
     pub(super) fn retract_stop(&mut self, id: &ResourceId, at: Stamp, situation: Situation<'_>) {
@@ -213,7 +263,7 @@ impl OutageTimeline {
     }
 
     /// A member that is stopped behind a failed one of its group has not served since that failure. It is also the last to be back.
-    pub(super) fn date_by_failure(&mut self, id: &ResourceId, snapshot: &ServiceSnapshot) {
+    fn date_by_failure(&mut self, id: &ResourceId, snapshot: &ServiceSnapshot) {
         let has_failed = |part: &ResourceId| {
             self.marks.iter().any(|mark| mark.phase == OutagePhase::Failed && mark.of == part.as_str())
         };
@@ -244,6 +294,10 @@ impl OutageTimeline {
 
     pub(super) fn has(&self, phase: OutagePhase) -> bool {
         self.marks.iter().any(|mark| mark.phase == phase)
+    }
+
+    pub(super) fn has_lost(&self, node: &NodeName) -> bool {
+        self.marks.iter().any(|mark| mark.phase == OutagePhase::Lost && mark.of == node.as_str())
     }
 
     /// The time of the last recovery.
@@ -289,12 +343,57 @@ impl OutageTimeline {
         true
     }
 
+    /// Whether this start or promotion is one from before the service went down: a frozen node that is back has started nothing.
+    pub(super) fn has_only_thawed(
+        &self,
+        phase: OutagePhase,
+        subject: &str,
+        snapshot: &ServiceSnapshot,
+        situation: Situation<'_>,
+    ) -> bool {
+        let id = ResourceId::new(subject);
+        matches!(phase, OutagePhase::Started | OutagePhase::Promoted)
+            && self
+                .down
+                .get(&id)
+                .zip(snapshot.serving.get(&id))
+                .is_some_and(|(service, nodes)| evidence::has_run_since(situation, &id, nodes, service.from.earliest))
+    }
+
+    /// Ends the downtime of a service that runs on these nodes.
+    pub(super) fn note_return(
+        &mut self,
+        id: &ResourceId,
+        nodes: &BTreeSet<NodeName>,
+        report: ReturnReport,
+        situation: Situation<'_>,
+    ) {
+        let ReturnReport { at, gap_start, has_gap, thawed } = report;
+        let is_busy = self.has(OutagePhase::Lost);
+        let Some(service) = self.down.get_mut(id).filter(|service| service.back.is_none()) else { return };
+        service.has_gap |= has_gap;
+        let recorded = evidence::takeover_time(situation, id, nodes, at);
+        // A tool or a login that has hung shows a start late.
+        let is_late = recorded.latest < at;
+        let mut start = if is_busy || has_gap || is_late { recorded } else { evidence::noticed_at(situation, at) };
+        // A frozen node that is back has started nothing.
+        if start.latest < service.from.earliest {
+            start = TimeRange::at(thawed.map_or(at, |thawed| thawed.min(at)));
+        }
+        service.back = Some(TimeRange::between(gap_start.unwrap_or(start.earliest), start.latest));
+    }
+
     /// Notes recoveries after the end of the outage; returns whether there was one.
-    pub(super) fn close(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
-        let runs = |id: &ResourceId| snapshot.serving.get(id).is_some_and(|on| !on.is_empty());
+    pub(super) fn close(&mut self, snapshot: &ServiceSnapshot, at: Stamp, situation: Situation<'_>) -> bool {
+        if let Some(gap) = situation.cluster.last_gap() {
+            self.track_gap(gap);
+        }
         let mut closed = false;
-        for (_, service) in self.down.iter_mut().filter(|(id, service)| service.back.is_none() && runs(id)) {
-            service.back = Some(TimeRange::at(at));
+        for (id, service) in self.down.iter_mut().filter(|(_, service)| service.back.is_none()) {
+            let Some(nodes) = snapshot.serving.get(id).filter(|nodes| !nodes.is_empty()) else { continue };
+            let recorded = evidence::takeover_time(situation, id, nodes, at);
+            let is_late = (service.from.earliest..at).contains(&recorded.latest);
+            service.back = Some(if is_late { recorded } else { TimeRange::at(at) });
             closed = true;
         }
         if closed && !self.by_action {

@@ -22,6 +22,7 @@ const REACH: Duration = Duration::from_hours(24);
 impl App {
     /// Reads them for whatever shows a part of them, and again after a gap. Only the first look at the times disturbs a busy cluster.
     pub(in crate::app) fn poll_history(&mut self) {
+        self.note_absent_nodes();
         if self.needs_open_incident() {
             return self.read_history();
         }
@@ -64,15 +65,16 @@ impl App {
             && read_at.is_none_or(|at| now.since(at) >= IN_TROUBLE)
     }
 
-    /// Whether the last reading lacked a node that is back.
+    /// Whether the last reading lacked records, and a node is back since.
     fn has_node_returned(&self) -> bool {
         self.past.last.as_ref().is_none_or(|history| !history.unread.is_empty())
-            && self.past.absent_at_reading.iter().any(|key| self.is_reachable(key))
+            && self.past.absent_since_reading.iter().any(|key| self.is_reachable(key))
     }
 
-    /// The nodes whose records cannot be read now.
-    pub(super) fn unreachable_nodes(&self) -> Vec<NodeKey> {
-        self.session.live().views().keys().filter(|key| !self.is_reachable(key)).cloned().collect()
+    fn note_absent_nodes(&mut self) {
+        let absent: Vec<_> =
+            self.session.live().views().keys().filter(|key| !self.is_reachable(key)).cloned().collect();
+        self.past.absent_since_reading.extend(absent);
     }
 
     fn is_reachable(&self, key: &NodeKey) -> bool {
