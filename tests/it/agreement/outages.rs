@@ -10,12 +10,14 @@ use hatui_base::wire::Stamp;
 use hatui_history::History;
 use hatui_model::model::tools::outage::downtime::{Downtime, DowntimeSource};
 use hatui_model::model::{Item, ResourceId};
+use hatui_sim::RingTruth;
 use hatui_ui::report;
 
+use super::PAIR;
 use super::mishaps::Mishap;
-use super::play::{Play, START};
+use super::play::{Play, START, Setting};
 use super::statements::{label, samples};
-use super::truth::TrueOutage;
+use super::truth::{Moment, TrueOutage};
 
 /// By how much a bound may miss, because the nodes report once a second or two and date their operations in seconds.
 const ERROR: Duration = Duration::from_secs(3);
@@ -23,8 +25,14 @@ const ERROR: Duration = Duration::from_secs(3);
 /// The interval of the monitors, and the time for their result.
 const MONITOR: Duration = Duration::from_secs(11);
 
+/// The longest of those intervals. A crash can have happened at any time in it.
+const LONGEST_MONITOR: Duration = Duration::from_secs(21);
+
 /// A shorter outage can lie between two reports.
 const SHORTEST: Duration = Duration::from_secs(3);
+
+/// The time that a new connection can take, once the logins work again.
+const RECONNECTION: Duration = Duration::from_secs(10);
 
 /// An entry of the list.
 #[derive(Debug)]
@@ -77,6 +85,14 @@ impl Play {
         }
     }
 
+    fn trace_truth(&self) {
+        for TrueOutage { service, from, back, noticed } in self.truth.outages() {
+            let [back, noticed] = [back, noticed].map(|at| at.map(|at| at.since(START)));
+            self.say(&format!("truth: {service} from {:.1?} to {back:.1?}, noticed {noticed:.1?}", from.since(START)));
+        }
+        self.say(&self.report().unwrap_or_default());
+    }
+
     /// How far a single figure can be from the truth, because nothing shows when the service ended.
     fn blur(&self) -> Duration {
         let of_mishap = |mishap: &Mishap| match mishap {
@@ -104,8 +120,49 @@ impl Play {
         })
     }
 
+    /// For how long hatui could not know whether a service ran, around an entry: no node could report, or the service was on a
+    /// node that was lost, and not fenced yet.
+    fn time_without_data(&self, entry: &Entry) -> Duration {
+        let is_unknown = |moment: &Moment| {
+            let is_member = |node: usize| {
+                let is_own = |ring: &RingTruth| ring.has_quorum && ring.dc.is_some() && ring.members.contains(&node);
+                moment.nodes[node].answers_ssh && moment.rings.len() == 1 && moment.rings.iter().any(is_own)
+            };
+            let reports = |node: usize| {
+                is_member(node) && !moment.hung_tools.contains(&node) && !moment.hung_logins.contains(&node)
+            };
+            let hides_part = |node: usize| {
+                let mut recorded = moment.rings.iter().filter_map(|ring| ring.services.get(&entry.service));
+                !is_member(node) && recorded.any(|service| service.places.contains(self.nodes[node].as_str()))
+            };
+            !(0..moment.nodes.len()).any(reports) || (0..moment.nodes.len()).any(hides_part)
+        };
+        let around = entry.began.before(entry.length.most())..=entry.ended;
+        let steps = self.truth.moments.windows(2).filter(|pair| around.contains(&pair[0].at) && is_unknown(&pair[0]));
+        steps.map(|pair| pair[1].at.since(pair[0].at)).sum()
+    }
+
+    /// A range is no wider than the time without data, and the blur of its two ends.
+    fn judge_widths(&mut self, when: &str) {
+        let has_hung_login =
+            self.story.iter().any(|(_, mishap)| matches!(mishap, Mishap::AllLoginsHang | Mishap::LoginHangs(_)));
+        for entry in self.entries().iter().filter(|entry| !entry.is_running) {
+            let is_own = |part: &str| self.item_of(part).is_some_and(|item| item.id().as_str() == entry.service);
+            let has_crashed =
+                self.story.iter().any(|(_, mishap)| matches!(mishap, Mishap::Crash(part) if is_own(part)));
+            let blur = if has_crashed { LONGEST_MONITOR } else { self.blur() };
+            let unknown = self.time_without_data(entry);
+            let reconnection = if has_hung_login && !unknown.is_zero() { RECONNECTION } else { Duration::ZERO };
+            if entry.length.width() > unknown + reconnection + blur + ERROR {
+                let length = entry.length.with_bounds();
+                self.complain(when, &format!("{} down {length}, and only {unknown:.1?} had no data", entry.service));
+            }
+        }
+    }
+
     /// Each entry that is over has the length of the outages that it covers.
     fn judge_lengths(&mut self, when: &str) {
+        self.judge_widths(when);
         let outages = self.truth.outages();
         for entry in self.entries().iter().filter(|entry| !entry.is_running) {
             let covered = outages.iter().filter(|outage| entry.covers(outage));
@@ -233,6 +290,66 @@ impl Play {
             self.judge_completeness("list with the records");
             self.judge_header_and_metrics();
         }
+        self.trace_truth();
         self.ended_outages().len()
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn outage_beside_hung_status_tools_has_its_length() {
+    for (wait_ms, mishap) in [(0, Mishap::Crash("web-app")), (20_000, Mishap::Ban { service: "web", node: 0 })] {
+        for is_hung_first in [true, false] {
+            let mut play = Play::start(PAIR, 1).await;
+            play.cause(Mishap::Slow { resource: "web-app", task: "start", seconds: 18 }).await;
+            if !is_hung_first {
+                play.cause(mishap).await;
+                play.watch_ms(11_000).await;
+            }
+            for node in 0..2 {
+                play.cause(Mishap::ToolHangs { node, tool: "crm_mon" }).await;
+            }
+            if is_hung_first {
+                play.watch_ms(wait_ms).await;
+                play.cause(mishap).await;
+            }
+            play.watch_ms(50_000).await;
+            play.repair().await;
+            assert!(play.compare_outages().await > 0);
+            play.assert_agreement();
+        }
+    }
+}
+
+/// Plays mishaps, each with the time that follows it, and compares the outages after the repair.
+async fn assert_true_outages(scenario: &'static str, story: &[(Mishap, u64)]) {
+    let mut play = Play::start(Setting { scenario, ..PAIR }, 1).await;
+    for (mishap, wait_ms) in story {
+        play.cause(*mishap).await;
+        play.watch_ms(*wait_ms).await;
+    }
+    play.repair().await;
+    assert!(play.compare_outages().await > 0);
+    play.assert_agreement();
+}
+
+#[tokio::test(start_paused = true)]
+async fn old_status_of_a_thawed_node_ends_no_outage() {
+    assert_true_outages("three-nodes", &[(Mishap::PowerCut(1), 12_500), (Mishap::Freeze(2), 15_000)]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_of_a_node_that_thaws_before_its_fencing_was_down_until_then() {
+    assert_true_outages("three-nodes", &[(Mishap::Freeze(2), 2_000), (Mishap::Freeze(1), 17_500)]).await;
+    assert_true_outages("two-nodes", &[(Mishap::Freeze(0), 6_500), (Mishap::PowerCut(1), 39_000)]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn loss_that_a_frozen_peer_notices_late_can_have_been_earlier() {
+    assert_true_outages("two-nodes", &[(Mishap::Freeze(1), 3_000), (Mishap::PowerCut(0), 20_000)]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_that_a_hung_login_reports_late_has_its_own_time() {
+    let story = [(Mishap::LoginHangs(0), 15_000), (Mishap::OwnMove { service: "web", node: 1 }, 3_000)];
+    assert_true_outages("two-nodes", &[story[0], story[1], (Mishap::LoginHangs(1), 5_000)]).await;
 }
