@@ -5,24 +5,27 @@
 //! - **That of an action lasts until its verdict**, because another service can stop after the first is back.
 //! - **A loss is a suspicion until the cluster acts on it.** If the node turns out to be a member with its services,
 //!   the losing side of a split has reported the loss. All that was noted since then is withdrawn, and never stored.
+//! - **A node that was silent while it was lost has not served**, and the first status after its return is that of before.
 //! - **Outages that overlap are one timeline.** `entries.rs` divides it for the lists of the services.
 
 mod entries;
 mod phases;
+mod returns;
 mod timeline;
 
 use core::time::Duration;
 
 pub use phases::{PhaseHints, PhaseLength, phase_lengths, stored_end, stored_phase_lengths};
-use timeline::FLAP_TIME;
+use returns::NodeReturns;
 pub(crate) use timeline::PhaseMark;
 pub use timeline::ServiceInterruption;
+use timeline::{FLAP_TIME, ReturnReport};
 pub use timeline::{OutageTimeline, ServiceOutage};
 
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use crate::model::tools::outage::downtime::{Downtime, TimeRange};
-use crate::model::{Freshness, NodeState, ResourceId, Text, View};
+use crate::model::{Freshness, NodeName, NodeState, ResourceId, Text, View};
 use crate::situation::Situation;
 use crate::wire::Stamp;
 
@@ -67,6 +70,7 @@ pub struct Stopwatch {
     gap: Option<(Stamp, Stamp)>,
     /// The last periods without a current status.
     unseen: Vec<TimeRange>,
+    returns: NodeReturns,
     running: Option<OutageTimeline>,
     before_suspicion: Option<BeforeSuspicion>,
     /// Whether an action has begun, and has no verdict yet.
@@ -75,7 +79,7 @@ pub struct Stopwatch {
     /// Outages that ended or changed, for the next call of [`Self::take_news`].
     updates: Vec<OutageTimeline>,
     /// The entries of services that are back while another one is still down.
-    ended_entries: Vec<OutageTimeline>,
+    ended_entries: Vec<(Stamp, OutageTimeline)>,
 }
 
 /// So long before a moment can the status be that shows a service as up at that moment.
@@ -211,10 +215,13 @@ impl Stopwatch {
         core::mem::take(&mut self.updates)
     }
 
-    /// The entries for the lists of the services that have ended or changed since the last call.
-    pub fn take_entries(&mut self) -> Vec<OutageTimeline> {
+    /// The entries for the lists of the services that have ended or changed since the last call, each after the beginning of its
+    /// timeline.
+    pub fn take_entries(&mut self) -> Vec<(Stamp, OutageTimeline)> {
         let mut entries = core::mem::take(&mut self.ended_entries);
-        entries.extend(self.take_news().iter().flat_map(OutageTimeline::entries));
+        for outage in self.take_news() {
+            entries.extend(outage.entries().into_iter().map(|entry| (outage.began, entry)));
+        }
         entries
     }
 
@@ -231,8 +238,14 @@ impl Stopwatch {
     /// Observes the cluster.
     pub fn observe(&mut self, situation: Situation<'_>) {
         self.note_gap(situation);
+        self.returns.observe(situation);
         // A stale status shows no events.
         if !situation.is_live() || situation.cluster.is_catching_up(situation.now) {
+            return;
+        }
+        if self.before.as_ref().is_some_and(|before| self.returns.has_old_status(&before.lost, situation)) {
+            // The gap ends only with a status that counts.
+            self.gap = self.gap.map(|(start, _)| (start, self.reported));
             return;
         }
         let Some(mut snapshot) = observe(situation, self.before.as_ref()) else { return };
@@ -258,7 +271,7 @@ impl Stopwatch {
         let gap_start = self.gap.take_if(|(gap_start, _)| at > *gap_start).map(|(gap_start, _)| gap_start);
         self.note(&before, &snapshot, at, withdrawn_since.into_iter().chain(gap_start).min(), situation);
         for outage in self.finished.iter_mut().filter(|outage| outage.is_down()) {
-            if outage.close(&snapshot, at) {
+            if outage.close(&snapshot, at, situation) {
                 outage.track_recovery(&snapshot, situation);
                 self.updates.push(outage.clone());
             }
@@ -276,7 +289,8 @@ impl Stopwatch {
         }
         outage.track_recovery(&snapshot, situation);
         if outage.is_down() && !outage.by_action && before != snapshot && self.before_suspicion.is_none() {
-            self.ended_entries.extend(outage.entries().into_iter().filter(|entry| entry.ended.is_some()));
+            let ended = outage.entries().into_iter().filter(|entry| entry.ended.is_some());
+            self.ended_entries.extend(ended.map(|entry| (outage.began, entry)));
         }
         let quiet = now.since(outage.last) >= MONITOR_TIMEOUT;
         let given_up = outage.is_down() && now.since(outage.last) >= MAX_QUIET_TIME;
@@ -303,7 +317,14 @@ impl Stopwatch {
         let suspects = &self.before.as_ref()?.suspects;
         let is_refuted = |earlier: &mut BeforeSuspicion| {
             let mut own = suspects.difference(&earlier.snapshot.lost);
-            own.any(|node| snapshot.has_kept_running(node, &earlier.snapshot))
+            own.any(|node| {
+                // A silent node has run if it has had a living one fenced.
+                let silence = self.returns.silence_at(node, earlier.until);
+                let has_run = silence.is_none_or(|silence| {
+                    snapshot.fencings_in(silence).any(|(target, at)| self.returns.was_alive_until(target, at))
+                });
+                has_run && snapshot.has_kept_running(node, &earlier.snapshot)
+            })
         };
         let earlier = self.before_suspicion.take_if(is_refuted)?;
         (self.before, self.running) = (Some(earlier.snapshot), earlier.outage);
@@ -398,8 +419,12 @@ impl Stopwatch {
         let begins = !stopped.is_empty() || is_lost;
         let lost_at =
             if is_lost { evidence::loss_time(situation, &(&snapshot.lost - &before.lost), at).latest } else { at };
-        // The earlier loss of a node without services must not give this one its title and its start.
-        self.running.take_if(|outage| is_lost && !outage.by_action && outage.down.is_empty());
+        // The earlier loss of a node without services must not give its title and its start to what it has not caused.
+        let has_failure = marks.iter().any(|(phase, _)| *phase == OutagePhase::Failed);
+        let is_loss_settled = before.suspects.is_empty() && situation.has_quorum() == Some(true);
+        let is_on_live_nodes = !stopped.is_empty() && stopped.iter().all(|service| service.lost.is_empty());
+        let has_own_cause = is_lost || (is_on_live_nodes && (has_failure || is_loss_settled));
+        self.running.take_if(|outage| has_own_cause && !outage.by_action && outage.down.is_empty());
         self.reopen(&stopped, at);
         if self.running.is_none() && begins {
             let loss = marks.iter().find(|(phase, _)| *phase == OutagePhase::Lost && lost_at < at);
@@ -419,6 +444,9 @@ impl Stopwatch {
             (is_lost || outage.has(OutagePhase::Lost)) && marks.iter().all(|(phase, _)| *phase != OutagePhase::Stopped);
         let mut previous = outage.marks.last().map_or(outage.began, |mark| mark.at);
         for (phase, subject) in marks {
+            if outage.has_only_thawed(phase, &subject, snapshot, situation) {
+                continue;
+            }
             let time = match phase {
                 OutagePhase::Lost => lost_at.max(outage.began),
                 _ if is_takeover => snapshot.time_of(phase, &subject, at, situation).max(previous).min(at),
@@ -431,42 +459,19 @@ impl Stopwatch {
             outage.retract_stop(id, at, situation);
         }
         let has_gap = gap_start.is_some_and(|start| at.since(start) > Freshness::SILENT);
-        let new_stops: Vec<&ResourceId> = stopped.iter().map(|stopped| stopped.id).collect();
-        for DownService { id, from, back, lost } in stopped {
-            let rank = outage.down.values().map(|part| part.rank + 1).max().unwrap_or_default();
-            let new = || ServiceOutage {
-                rank,
-                service: snapshot.services.get(id).cloned(),
-                ..ServiceOutage::since(from, lost.clone())
-            };
-            let service = outage.down.entry(id.clone()).or_insert_with(new);
-            service.has_gap |= has_gap;
-            if service.ran_on.is_empty() {
-                service.ran_on.extend(before.serving.get(id).into_iter().flatten().cloned());
-            }
-            service.stop_again(from, lost);
-            service.back = service.back.or(back);
-            service.has_vanished =
-                before.serving.get(id).is_some_and(|nodes| evidence::is_erased(situation, id, nodes));
-        }
-        for id in new_stops {
-            outage.date_by_failure(id, snapshot);
-        }
-        let is_busy = outage.has(OutagePhase::Lost);
+        outage.note_stops(stopped, [before, snapshot], at, has_gap, situation);
         let mut has_dropped = false;
-        // A move between two observations: the downtime is below the resolution.
         for id in moves.started {
-            has_dropped |= outage.drop_uninterrupted(id, snapshot, situation);
-            if let Some((service, nodes)) = outage.down.get_mut(id).zip(snapshot.serving.get(id)) {
-                service.has_gap |= has_gap && service.back.is_none();
-                let recorded = evidence::takeover_time(situation, id, nodes, at);
-                // A tool that has hung shows a start late.
-                let is_late = at.since(recorded.latest) > Freshness::LATE;
-                let start = if is_busy || has_gap || is_late { recorded } else { evidence::noticed_at(situation, at) };
-                // A frozen node that is back has started nothing.
-                let start = if start.latest < service.from.earliest { TimeRange::at(at) } else { start };
-                service.back.get_or_insert(TimeRange::between(gap_start.unwrap_or(start.earliest), start.latest));
+            let Some((service, nodes)) = outage.down.get(id).zip(snapshot.serving.get(id)) else { continue };
+            let from = service.from.latest;
+            // An old start on a node that was frozen does not show that it has served.
+            let was_frozen = |node: &NodeName| outage.has_lost(node) && self.returns.silence_at(node, from).is_some();
+            if !nodes.iter().all(was_frozen) && outage.drop_uninterrupted(id, snapshot, situation) {
+                has_dropped = true;
+                continue;
             }
+            let thawed = self.returns.first_after(nodes, from);
+            outage.note_return(id, nodes, ReturnReport { at, gap_start, has_gap, thawed }, situation);
         }
         // An action can also start services that were down before it.
         if !(self.is_acting && snapshot.wanted.iter().any(|id| snapshot.is_down(id))) {

@@ -9,7 +9,6 @@ mod rows;
 mod stack_offers;
 mod status_line;
 mod target;
-mod times;
 
 use super::App;
 use super::screen::Overlay;

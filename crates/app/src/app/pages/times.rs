@@ -5,7 +5,7 @@ use core::time::Duration;
 use crate::app::App;
 use crate::pages::action::{exact_span, timeline, took};
 use crate::pages::phases;
-use crate::session::outage_figure::OutageFigure;
+use crate::session::ledger::{EntrySource, OutageEntry, OutageFigure};
 use crate::text::clock::date;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
@@ -18,22 +18,19 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         timeline(&mut page, outage, app.session.now(), context.utc_offset_s);
         page.blank();
     }
-    let incidents: Vec<_> = app.session.recorded_times().collect();
-    let figures = app.times().filter_map(|past| app.session.figure_of_record(past));
-    let totals = figures.map(|figure| phases::total(&figure.phases));
-    let longest =
-        totals.chain(incidents.iter().map(|incident| phases::total(&incident.phases))).max().unwrap_or_default();
-    for past in app.times() {
+    let longest = app.session.ledger().entries().map(total_of_phases).max().unwrap_or_default();
+    for entry in app.session.ledger().entries() {
+        let past = &entry.record;
         let at = Stamp::from_micros(past.at);
         let start = Line::of(Tone::Dim, format!("{} {}  ", date(at, context.utc_offset_s), context.time(at)));
-        if let Some(incident) = incidents.iter().find(|incident| incident.time == *past) {
-            page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, &incident.effect));
+        if let EntrySource::History { effect, phases } = &entry.source {
+            page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, effect));
             page.note("from the nodes' records");
-            phases::put_to_scale(&mut page, 2, &incident.phases, longest);
+            phases::put_to_scale(&mut page, 2, phases, longest);
             page.blank();
             continue;
         }
-        let figure = app.session.figure_of_record(past);
+        let figure = entry.figure();
         let length = exact_span(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
         // The length of an outage would be a second figure beside its downtime.
@@ -46,19 +43,26 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         if let Some(result) = result {
             line = line.and(tone, result).then(if figure.is_some() { ", " } else { "" });
         }
-        if let Some(OutageFigure { service, length, is_running, .. }) = &figure {
+        if let Some(OutageFigure { service, length, is_running, .. }) = figure {
             let length = if *is_running { format!("at least {length}") } else { length.with_bounds() };
             line = line.and(Tone::Accent, format!("{service} down {length}"));
         }
         page.hanging(start, line);
-        phases::put_to_scale(&mut page, 2, &figure.map_or_default(|figure| figure.phases), longest);
+        phases::put_to_scale(&mut page, 2, figure.map_or(&[], |figure| &figure.phases), longest);
         page.blank();
     }
-    if app.times().next().is_none() && app.session.actions().stopwatch().running().is_none() {
+    if app.session.ledger().entries().next().is_none() && app.session.actions().stopwatch().running().is_none() {
         page.put(Line::of(Tone::Dim, "nothing measured yet"));
     }
     page.blank();
     page.put(Line::of(Tone::Dim, app.incident_coverage()));
     let title = "failover and action times".to_owned();
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
+}
+
+fn total_of_phases(entry: &OutageEntry) -> Duration {
+    match &entry.source {
+        EntrySource::History { phases, .. } => phases::total(phases),
+        _ => entry.figure().map_or_default(|figure| phases::total(&figure.phases)),
+    }
 }
