@@ -107,7 +107,7 @@ async fn play(incident: Incident, size: (u16, u16)) -> Watch {
         if !session.app.screen().overlays.is_empty() {
             session.press(&[Key::Esc]);
         }
-        session.pass_with_frames(|app| watch.look(app, size)).await;
+        session.pass_with_frames(Duration::from_millis(500), |app| watch.look(app, size)).await;
         match (incident, tick) {
             (Incident::Split, 40) => _ = session.demo.inject('h').unwrap(),
             (Incident::SplitBrain, 40) => return watch,

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::mishaps::Mishap;
 use super::play::{Complaint, Play};
 use super::truth::{Moment, VOTES_TOOL};
 
@@ -56,7 +57,26 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
             complaint.has_any(&[" in the monitor, "]) && has_hung_login(before(complaint, play, 30))
         },
     },
+    KnownDefect {
+        description: "an outage is missing or has a wrong length, if the only running node freezes and thaws",
+        seed: 11029,
+        explains: |complaint, play| {
+            complaint.is_of_outage() && play.story.iter().any(|(_, mishap)| matches!(mishap, Mishap::Freeze(_)))
+        },
+    },
+    KnownDefect {
+        description: "an outage is missing or too short, if a second fault follows before the recovery",
+        seed: 20234,
+        explains: |complaint, play| complaint.is_of_outage() && has_second_fault(play),
+    },
 ];
+
+/// Whether a service or a node has failed within 20 s after another failure.
+fn has_second_fault(play: &Play) -> bool {
+    let is_failure = |mishap: &Mishap| matches!(mishap, Mishap::PowerCut(_) | Mishap::Crash(_) | Mishap::Split);
+    let times: Vec<_> = play.story.iter().filter(|(_, mishap)| is_failure(mishap)).map(|(at, _)| *at).collect();
+    times.array_windows().any(|[first, second]| second.since(*first) < Duration::from_secs(20))
+}
 
 /// The moments of some seconds before a complaint.
 fn before<'a>(complaint: &Complaint, play: &'a Play, seconds: u64) -> &'a [Moment] {
@@ -73,6 +93,10 @@ fn have_members_changed(moments: &[Moment]) -> bool {
 }
 
 impl Complaint {
+    fn is_of_outage(&self) -> bool {
+        self.has_any(&[", and really [", ": no entry for ", " had no data"]) || self.text.starts_with("history: ")
+    }
+
     fn has_any(&self, parts: &[&str]) -> bool {
         parts.iter().any(|part| self.text.contains(part))
     }

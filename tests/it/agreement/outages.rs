@@ -129,7 +129,9 @@ impl Play {
                 moment.nodes[node].answers_ssh && moment.rings.len() == 1 && moment.rings.iter().any(is_own)
             };
             let reports = |node: usize| {
-                is_member(node) && !moment.hung_tools.contains(&node) && !moment.hung_logins.contains(&node)
+                is_member(node)
+                    && moment.hung_tools.iter().all(|hung| hung.node != node)
+                    && !moment.hung_logins.contains(&node)
             };
             let hides_part = |node: usize| {
                 let mut recorded = moment.rings.iter().filter_map(|ring| ring.services.get(&entry.service));

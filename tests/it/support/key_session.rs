@@ -286,23 +286,16 @@ impl Session {
 
     /// Lets time pass, with one tick at its end.
     pub(crate) async fn pass(&mut self, time: Duration) {
-        self.pass_with_frames(time, |_| ()).await;
-    }
-
-    /// The same. `on_frame` gets each state that the screen could show.
-    pub(crate) async fn pass_with_frames(&mut self, time: Duration, mut on_frame: impl FnMut(&mut App)) {
         let end = Instant::now() + time;
         while let Ok(event) = timeout_at(end, self.events.recv()).await {
             self.handle(event.unwrap());
-            on_frame(&mut self.app);
         }
         self.handle(ClusterEvent::Tick);
-        on_frame(&mut self.app);
     }
 
-    /// Lets one tick's time pass, and calls `draw` whenever the screen would get a frame.
-    pub(crate) async fn pass_with_frames(&mut self, mut draw: impl FnMut(&mut App)) {
-        let end = Instant::now() + Duration::from_millis(500);
+    /// The same, and calls `draw` whenever the screen would get a frame.
+    pub(crate) async fn pass_with_frames(&mut self, time: Duration, mut draw: impl FnMut(&mut App)) {
+        let end = Instant::now() + time;
         let mut is_over = false;
         while !is_over {
             let event = timeout_at(end, self.events.recv()).await;
