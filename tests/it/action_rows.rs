@@ -112,6 +112,15 @@ async fn trouble_opens_the_result_but_waits_for_one_who_types() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn result_with_trouble_survives_two_quick_escapes() {
+    let session = &mut confirmed("f").await;
+    session.demo.with_sim(|sim| sim.break_configuration(1, "web-app"));
+    session.until("the result", LIMIT, is_over).await;
+    session.press(&[Key::Esc, Key::Esc]);
+    assert!(is_over(&session.app));
+}
+
+#[tokio::test(start_paused = true)]
 async fn x_cancels_from_the_overview() {
     let session = &mut confirmed("f").await;
     assert!(screen(session, (80, 24)).contains("x cancel"));

@@ -81,7 +81,9 @@ impl App {
     /// Removes the rows of a result; `false`: there are none.
     pub(in crate::app) fn dismiss_result(&mut self) -> bool {
         let has_result = self.action_in_rows().is_some() && !self.session.actions.is_running();
-        if has_result {
+        // Trouble may have opened its page between two Esc that were meant for another one.
+        let has_trouble = has_result && !self.session.actions.current().is_some_and(has_ended_well);
+        if has_result && !(has_trouble && self.screen.is_too_soon(KeyTarget::Action, &mut self.session.context)) {
             self.session.actions.drop_current(&mut self.screen);
         }
         has_result
