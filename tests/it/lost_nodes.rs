@@ -57,6 +57,31 @@ fn promotion_beside_a_lost_primary_needs_its_named_confirmation() {
 }
 
 #[test]
+fn promotion_is_refused_while_a_lost_primary_may_still_answer() {
+    let mut world = after_loss(pair());
+    world.apply("by = ['ha-node-2']\nnodes = { ha-node-2 = 'maintenance' }");
+    let intent = parse("drbd primary store ha-node-2", world.situation()).unwrap();
+    let refusal = plan(&intent, world.situation()).unwrap_err();
+    assert!(refusal.reasons.iter().any(|reason| reason.text.contains("was Primary on ha-node-1")), "{refusal:?}");
+}
+
+#[test]
+fn copy_is_no_longer_left_behind_when_its_primary_is_back_after_a_takeover() {
+    let mut world = pair();
+    world.apply(&format!("drbd.store = {{ {LOST} }}"));
+    world.apply("by = ['ha-node-1']\nsilent = true");
+    world.advance(7);
+    world.apply("by = ['ha-node-2']\ndrbd.store = { role = 'Primary' }");
+    assert_eq!(store(&world).left_behind.len(), 1);
+
+    world.apply("by = ['ha-node-1']\nsilent = false\ndrbd.store = { role = 'Secondary' }");
+    world.advance(1);
+    assert_eq!(store(&world).left_behind.len(), 1);
+    world.apply("drbd.store = { connection = 'Connected', peer_disk = 'UpToDate', replication = 'Established' }");
+    assert_eq!(store(&world).left_behind.len(), 0);
+}
+
+#[test]
 fn promotion_of_a_copy_that_was_left_behind_names_the_writes() {
     let mut world = pair();
     world.apply(&format!("drbd.store = {{ {LOST} }}"));

@@ -274,6 +274,13 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
     let stranded = draft.situation.cluster.stranded_volumes(draft.situation.now);
     let absent = stranded.iter().find(|volume| volume.name == replica.name).and_then(|volume| volume.absent.first());
     if let Some(lost) = replica.lost_primaries.iter().find(|lost| *lost != node) {
+        // It has been asked, and answers within a moment if it still runs.
+        if draft.situation.cluster.state().node(lost).is_some_and(|row| row.sight.is_fresh()) {
+            draft.refuse(
+                format!("{} was Primary on {lost} a moment ago", replica.name),
+                Fix::advice("wait some seconds"),
+            );
+        }
         let cause = format!("{lost} was Primary, and may still write: it does not answer, and is not fenced");
         let fix = Fix::advice(format!("first make sure that {lost} is powered off"));
         draft.remarks.push(Remark::lost_writes(&replica.name, false, &cause).help(fix));

@@ -132,14 +132,12 @@ impl<'a> Copies<'a> {
             return Some(true);
         }
 
+        // The generations can have been read before the copies parted.
+        let is_left_behind = self.replica().is_some_and(|replica| replica.left_behind.get(node) == Some(other));
         match self.relation(node, other) {
-            Relation::Unrelated | Relation::Unknown
-                if self.replica().is_some_and(|replica| replica.left_behind.get(node) == Some(other)) =>
-            {
-                Some(false)
-            }
-            Relation::Equal | Relation::AheadOf => None,
             Relation::Behind | Relation::Diverged { .. } => Some(true),
+            _ if is_left_behind => Some(false),
+            Relation::Equal | Relation::AheadOf => None,
             Relation::Unrelated | Relation::Unknown => {
                 let is_ahead =
                     self.disk(node).is_some_and(|own| own.has_outdated(other) || own.has_written_without(other));

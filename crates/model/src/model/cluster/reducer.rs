@@ -396,7 +396,7 @@ impl Cluster {
         }
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
         self.note_overtaken_statuses();
-        let fencings = self.source().map_or_default(|source| self.last_fencings(source));
+        let fencings = self.last_fencings(self.views.values());
         self.lost_primaries.update(&mut self.state.replicas, &self.views, &fencings, now);
         self.volume_agents = self.find_volume_agents();
         self.databases.sets = self.find_databases(now);

@@ -143,7 +143,8 @@ impl View {
 
     /// The freshness of its status. One that is known to be outdated is never live.
     pub(in crate::model) fn status_freshness(&self, now: Stamp) -> Freshness {
-        let outdated = self.answers.overtaken.map(|since| Freshness::of(Some(since), now).max(Freshness::Late));
+        let outdated_since = self.answers.overtaken.or(self.lost_since(Feed::Pacemaker));
+        let outdated = outdated_since.map(|since| Freshness::of(Some(since), now).max(Freshness::Late));
         self.feed_freshness(Feed::Pacemaker, now).max(outdated.unwrap_or(Freshness::Live))
     }
 

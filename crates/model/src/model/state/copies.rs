@@ -267,7 +267,7 @@ impl ReplicaSet {
         // A copy that is not connected to the Primary misses its writes.
         let current = |node: &&NodeName| {
             let mut in_use = lost.iter().filter(|primary| self.is_primary(primary));
-            in_use.all(|primary| self.sends_writes(primary, node))
+            in_use.all(|primary| self.sends_writes(primary, node)) && !self.left_behind.contains_key(*node)
         };
         let (current, maybe_old) = good.map(|copy| &copy.node).partition(current);
         RemainingCopies { current, maybe_old }

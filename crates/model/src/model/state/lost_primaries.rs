@@ -92,8 +92,10 @@ impl PrimaryHistory {
         }
 
         let behind: BTreeSet<NodeName> = self.apart.keys().chain(self.left_behind.keys()).cloned().collect();
-        let is_still_apart = |node: &NodeName, _: &mut NodeName| {
-            !replica.ends(node).any(|end| !behind.contains(end.peer) && replica.sends_writes(end.peer, node))
+        // After a takeover, each of two copies has missed writes of the other. DRBD compares them when they connect.
+        let is_still_apart = |node: &NodeName, primary: &mut NodeName| {
+            let mut sources = replica.ends(node).map(|end| end.peer).filter(|peer| replica.sends_writes(peer, node));
+            !sources.any(|peer| peer == primary || !behind.contains(peer))
         };
         self.apart.retain(is_still_apart);
         self.left_behind.retain(is_still_apart);

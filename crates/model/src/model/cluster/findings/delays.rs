@@ -20,7 +20,8 @@ impl Cluster {
         let resyncs =
             self.state().replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|volume| &volume.syncs);
         let mut moments = self.findings_due().chain(resyncs.filter_map(Resync::stalls_at));
-        (self.is_settling() && now < began + SHORT_WAIT) || moments.any(|due| now < due && due <= began + LONGEST_DELAY)
+        let is_passing = self.is_settling() || self.awaits_lost_node(now);
+        (is_passing && now < began + SHORT_WAIT) || moments.any(|due| now < due && due <= began + LONGEST_DELAY)
     }
 }
 

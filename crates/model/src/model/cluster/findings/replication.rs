@@ -184,9 +184,11 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
 fn lost_primary(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutcome> {
     let (primary, lost) = (replica.primaries().next()?, replica.lost_primaries.first()?);
     let name = &replica.name;
-    let title = format!("DRBD {name}: Primary on {primary}; {lost} was Primary, and is not fenced");
+    let title = format!("DRBD {name}: Primary on {primary}, and perhaps still on {lost}");
     let finding = warning(Rule::DrbdLastPrimary, name, title)
-        .meaning(format!("{lost} does not answer. If it still writes, the copies diverge"))
+        .meaning(format!(
+            "{lost} was Primary, and neither answers nor is reported as fenced. If it still writes, the copies diverge"
+        ))
         .help(Fix::advice(format!("power {lost} off, or restore the connection to it")));
     Some(raise(context.with_evidence(Feed::Drbd, finding, [(primary, "role: Primary".to_owned())])))
 }
@@ -199,9 +201,9 @@ fn left_behind(context: &RuleContext<'_>, replica: &ReplicaSet) -> Vec<RuleOutco
             continue;
         }
         let name = &replica.name;
-        let title = format!("DRBD {name}: copy on {node} may be old, because {primary} was Primary without it");
+        let title = format!("DRBD {name}: copy on {node} may lack the last writes of {primary}");
         let finding = warning(Rule::DrbdMayBeOld, Topic::from(name).on(node), title)
-            .meaning(format!("The copy is UpToDate, but lacks what {primary} has written since they lost contact"))
+            .meaning(format!("The copy is UpToDate, but {primary} went on as Primary after they had lost contact"))
             .help(Fix::advice(format!("bring {primary} back, and compare the copies before you write more")));
         results.push(raise(context.with_evidence(Feed::Drbd, finding, [(node, "disk: UpToDate".to_owned())])));
     }

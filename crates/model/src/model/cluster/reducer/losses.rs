@@ -134,12 +134,11 @@ impl Cluster {
             let Some(arrival) = self.views.get(&report.reporter).and_then(|view| report.sign.arrival(view)) else {
                 continue;
             };
-            // The first data of two nodes arrives in any order, and only a late node is behind.
-            let is_change = known.reporters.contains(&(report.reporter.clone(), report.sign.feed()));
-            let mut at = if is_change { arrival } else { arrival.before(Freshness::LATE) };
-            if let LossSign::Fenced(end) = report.sign {
-                at = at.min(end + SECOND);
+            // The first data of two nodes arrives in any order, so it does not show which report is the later one.
+            if !known.reporters.contains(&(report.reporter.clone(), report.sign.feed())) {
+                continue;
             }
+            let at = if let LossSign::Fenced(end) = report.sign { arrival.min(end + SECOND) } else { arrival };
             if let Some(view) = self.views.get_mut(&report.lost) {
                 view.note_loss(report.sign.feed(), at);
             }
@@ -152,7 +151,7 @@ impl Cluster {
         for (reporter_key, reporter) in &self.views {
             let feeds = Feed::ALL.into_iter().filter(|feed| has_data(reporter, *feed));
             present.reporters.extend(feeds.map(|feed| (reporter_key.clone(), feed)));
-            let fencings = self.last_fencings(reporter);
+            let fencings = self.last_fencings([reporter]);
             for (key, other) in self.views.iter().filter(|(key, _)| *key != reporter_key) {
                 let fenced = other.name().and_then(|name| fencings.get(name));
                 let mut signs = Vec::from_iter(fenced.copied().map(LossSign::Fenced));
@@ -166,10 +165,10 @@ impl Cluster {
         present
     }
 
-    /// The end of the last successful fencing of each node, in the status of one node.
-    pub(super) fn last_fencings(&self, reporter: &View) -> BTreeMap<NodeName, Stamp> {
+    /// The end of the last successful fencing of each node, in the statuses of these nodes.
+    pub(super) fn last_fencings<'a>(&self, reporters: impl IntoIterator<Item = &'a View>) -> BTreeMap<NodeName, Stamp> {
         let mut ends: BTreeMap<NodeName, Stamp> = BTreeMap::new();
-        let events = reporter.status().into_iter().flat_map(|status| status.fencing.iter().flatten());
+        let events = reporters.into_iter().filter_map(View::status).flat_map(|status| status.fencing.iter().flatten());
         for event in events.filter(|event| event.has_fenced()) {
             if let Some(end) = self.time_of_fencing(event) {
                 let last = ends.entry(event.target.clone()).or_default();
