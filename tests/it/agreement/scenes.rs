@@ -143,6 +143,7 @@ async fn panes_show_no_present_role_on_a_fenced_node() {
     for _ in 0..8 {
         play.watch_ms(500).await;
         let screen = play.screen();
+        assert!(play.header().contains("PLANNED"), "{screen}");
         let rows = screen.split(['\n', '│', '┃']).map(|row| row.split_whitespace().collect::<Vec<_>>().join(" "));
         let present = ["store Promoted ha-node-1", "Started ha-node-1", "ha-node-1 Primary", "ha-node-1 online"];
         for row in rows.filter(|row| !row.contains("was ") && !row.contains(" on ha-node-1")) {
@@ -207,7 +208,7 @@ async fn copy_that_was_apart_before_a_power_cut_stays_possibly_old() {
     play.watch_ms(20_000).await;
     let lost = play.frames.iter().filter(|frame| frame.at.since(play.story[1].0).as_secs() >= 3);
     assert!(lost.map(|frame| frame.severity_of(Rule::DrbdMayBeOld)).all(|severity| severity.is_some()));
-    assert!(play.screen().contains("may be old"), "{}", play.screen());
+    assert!(play.screen().contains("may lack the last writes of ha-node-1"), "{}", play.screen());
     play.assert_agreement();
 }
 

@@ -1,12 +1,12 @@
 //! The downtime of services, for the header.
 
-use crate::action::intent::Tense;
+use crate::action::intent::{Intent, Tense};
 use crate::app::App;
 use crate::model::cluster::findings::Severity;
 use crate::model::cluster::findings::down_title::{DownState, DownTitle};
 use crate::model::cluster::headline::{HeaderLine, header_line, moving_line};
 use crate::model::units::list;
-use crate::model::{Item, Text};
+use crate::model::{Finding, Item, Rule, Text, Topic};
 use crate::session::actions::Stage;
 
 impl App {
@@ -65,7 +65,10 @@ impl App {
         };
         let services = self.session.situation().services_down()?;
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
-        let planned = findings.all(|finding| finding.rule.is_stop())
+        let fenced = if let Intent::Fence(node, _) = &execution.plan().intent { Some(Topic::from(node)) } else { None };
+        let is_fenced_node =
+            |finding: &Finding| fenced.as_ref().is_some_and(|node| finding.is(Rule::NodeOffline, node));
+        let planned = findings.all(|finding| finding.rule.is_stop() || is_fenced_node(finding))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
         let title = execution.plan().intent.phrase(Tense::Progress);
         (planned && self.paused.is_none()).then(|| match self.session.ledger().running_figure() {

@@ -149,7 +149,7 @@ pub(in crate::ui) fn state(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String, &
 /// The number of resources on the node; unknown for an UNCLEAN node.
 fn running(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String) {
     match row.running {
-        Some(_) if row.state.is_unclean() => (Tone::Bad, "? res".to_owned()),
+        Some(_) if row.state.is_unclean() || scene.is_just_fenced(&row.name) => (Tone::Bad, "? res".to_owned()),
         Some(number) if scene.status_is_fresh() => (Tone::Plain, format!("{number} res")),
         Some(number) => (Tone::Dim, format!("{number}? res")),
         None => (Tone::Dim, String::new()),
