@@ -70,7 +70,7 @@ fn breaches(session: &mut Session, demo: &Demo, screen: &str, caption: &str) -> 
     }
 
     let Some(&waited) = tenths_after(screen, "the client waited ").first() else { return broken };
-    let names = ["detection ", "stopping ", "fencing ", "taking over ", "starting "];
+    let names = ["detection ", "stopping ", "fencing ", "taking over ", "waiting for the node ", "starting "];
     let phases: Vec<u32> = names.iter().flat_map(|name| tenths_after(screen, name)).collect();
     if !phases.is_empty() && phases.iter().sum::<u32>() != waited {
         broken.push("the phases do not add up".to_owned());

@@ -56,7 +56,6 @@ fn each_delayed_finding_is_waited_for() {
             "no-pacemaker",
             "node-pending",
             "quorum-disputed",
-            "quorum-fragile",
             "resource-down",
             "service-down",
             "split-cluster",

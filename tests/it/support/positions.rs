@@ -56,7 +56,7 @@ static PATTERNS: LazyLock<Vec<FieldPattern>> = LazyLock::new(|| {
         ("Nodes", "memory", r"\d (%)".to_owned()),
         ("Resources", "role", format!(" ({ROLES})")),
         ("Resources", "node", format!(" (?:{ROLES})\\w* +(ha-node-\\d)")),
-        ("Resources", "note", " (spare:|no failover|UNCLEAN|\\d+\\.\\d+\\.)".to_owned()),
+        ("Resources", "note", " (spare:|no failover|UNCLEAN|fenced|\\d+\\.\\d+\\.)".to_owned()),
         ("Replication", "role", " (Primary|Secondary|Unknown) ".to_owned()),
         ("Replication", "disk", r" (?:Primary|Secondary|Unknown) +(\S)".to_owned()),
         ("Quorum", "link", r"⇔ \S+ +((?:dis)?connected)".to_owned()),
