@@ -42,10 +42,10 @@ fn offered(app: &App) -> Vec<String> {
 /// Whether a key has done what its fix says.
 fn has_done(app: &App, key: char, purpose: &str) -> bool {
     let top = app.screen().overlays.last();
-    let words: Vec<&str> = purpose.split(' ').collect();
+    let parts: Vec<&str> = purpose.split(' ').collect();
     let offers =
         |verb: &str, name: &str| offered(app).iter().any(|title| title.starts_with(verb) && title.contains(name));
-    match (key, &words[..]) {
+    match (key, &parts[..]) {
         ('w', _) => matches!(top, Some(Overlay::Why { .. })),
         ('L', _) => matches!(top, Some(Overlay::Logs { .. })),
         ('v', _) => matches!(top, Some(Overlay::PerNode { .. })),

@@ -46,7 +46,7 @@ struct Watch {
 }
 
 impl Watch {
-    fn look(&mut self, app: &mut App, (columns, rows): (u16, u16)) {
+    fn add_frame(&mut self, app: &mut App, (columns, rows): (u16, u16)) {
         if !app.screen().overlays.is_empty() {
             return;
         }
@@ -91,7 +91,7 @@ async fn pair((columns, rows): (u16, u16)) -> Session {
 async fn play(incident: Incident, size: (u16, u16)) -> Watch {
     let mut session = pair(size).await;
     let mut watch = Watch::default();
-    watch.look(&mut session.app, size);
+    watch.add_frame(&mut session.app, size);
     match incident {
         Incident::Move | Incident::Fence => {
             type_keys(&mut session, if matches!(incident, Incident::Move) { "f" } else { "F1" });
@@ -107,7 +107,7 @@ async fn play(incident: Incident, size: (u16, u16)) -> Watch {
         if !session.app.screen().overlays.is_empty() {
             session.press(&[Key::Esc]);
         }
-        session.pass_with_frames(Duration::from_millis(500), |app| watch.look(app, size)).await;
+        session.pass_with_frames(Duration::from_millis(500), |app| watch.add_frame(app, size)).await;
         match (incident, tick) {
             (Incident::Split, 40) => _ = session.demo.inject('h').unwrap(),
             (Incident::SplitBrain, 40) => return watch,
