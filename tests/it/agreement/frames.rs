@@ -7,7 +7,9 @@ use std::time::Duration;
 use hatui_app::app::App;
 use hatui_base::wire::{NodeKey, Stamp};
 use hatui_model::model::cluster::findings::Severity;
-use hatui_model::model::{Cluster, ConnectionState, DrbdRole, Finding, Freshness, ObstacleKind, ReplicaSet, Rule};
+use hatui_model::model::{
+    Cluster, ConnectionState, DrbdRole, Finding, Freshness, NodeName, ObstacleKind, ReplicaSet, Rule,
+};
 
 use super::assertions::Assertion;
 use super::play::LONGEST_SAMPLE;
@@ -140,7 +142,7 @@ impl FrameReader {
     }
 
     fn of_finding(&self, finding: &Finding, cluster: &Cluster) -> Option<Assertion> {
-        let node = finding.subject.node().map(|name| name.as_str());
+        let node = finding.subject.node().map(NodeName::as_str);
         // A status that is not live is shown with its age.
         let is_live = cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness == Freshness::Live);
         Some(match finding.rule {

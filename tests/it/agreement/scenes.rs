@@ -126,7 +126,9 @@ async fn each_frame_of_a_failover_is_true() {
         // The next seed has another cause, and another variant of the cluster.
         let (cause, variant) = (seed % 9, (seed / 9 + seed % 9) % 4);
         let scene = scenes[(variant * 9 + cause) as usize];
-        reports.extend(play(scene, seed).await.report().map(|report| format!("seed {seed}, {scene:?}: {report}")));
+        reports.extend(
+            Box::pin(play(scene, seed)).await.report().map(|report| format!("seed {seed}, {scene:?}: {report}")),
+        );
     }
     assert!(reports.is_empty(), "{}", reports.join("\n"));
 }

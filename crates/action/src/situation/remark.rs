@@ -223,7 +223,7 @@ impl Remark {
     pub(crate) fn citing(self, problem: &Finding) -> Self {
         let is_worse = RemarkLevel::of(problem.severity) > self.level;
         let severity = if is_worse { format!(" ({})", problem.severity.word()) } else { String::new() };
-        let fix = problem.steps.first().map(|step| step.clone());
+        let fix = problem.steps.first().cloned();
         Self { text: format!("{}{severity} [{}]", self.text, problem.rule), fix: fix.or(self.fix), ..self }
     }
 
