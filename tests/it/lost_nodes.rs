@@ -2,7 +2,9 @@
 
 use hatui_action::action::catalog::plan;
 use hatui_action::syntax::parse;
-use hatui_model::model::{ConnectionState, Feed, NodeName, ReplicaSet, Rule};
+use hatui_base::wire::Stamp;
+use hatui_model::model::reports::observation::{Observation, Observed};
+use hatui_model::model::{Cluster, ConnectionState, DrbdStatus, Feed, NodeName, ReplicaSet, Rule};
 
 use crate::support::replicated::{change_connection, replicated};
 use crate::support::world::World;
@@ -97,6 +99,25 @@ fn primary_that_was_suspended_leaves_no_copy_behind() {
     let mut world = after_loss(world);
     world.advance(7);
     assert_eq!((store(&world).left_behind.len(), store(&world).lost_primaries.len()), (0, 1));
+}
+
+/// The first report of the Secondary arrives before hatui knows which node its peer is.
+#[test]
+fn earlier_name_of_a_primary_is_no_lost_node() {
+    let named = replicated(2, 1, |_, _| ()).cluster;
+    let mut cluster = Cluster::new(named.views().keys().cloned(), Stamp::default());
+    for (key, view) in named.views().iter().rev() {
+        let mut status = DrbdStatus::clone(&view.drbd.as_ref().unwrap().value);
+        for peer in status.resources.values_mut().flat_map(|resource| resource.peers.values_mut()) {
+            peer.name = None;
+        }
+        for seen in [Observed::Hello(Feed::Drbd, view.identity.clone().unwrap()), Observed::Drbd(status.into())] {
+            cluster.observe(&Observation { node: key.clone(), at: Stamp::default(), seen });
+        }
+        cluster.refresh(Stamp::default());
+        assert_eq!(cluster.state().replicas[0].primaries().count(), 1);
+    }
+    assert!(cluster.state().replicas[0].lost_primaries.is_empty() && !cluster.has_finding(Rule::DrbdLastPrimary));
 }
 
 #[test]

@@ -54,9 +54,12 @@ impl LostPrimaries {
             history.note_copies_apart(replica, &answers);
             history.note_roles(replica, &answers, now);
             history.primaries.retain(|node, since| fencings.get(node).is_none_or(|end| end < since));
-            replica.lost_primaries =
-                history.primaries.keys().filter(|node| !replica.is_primary(node)).cloned().collect();
-            replica.left_behind.clone_from(&history.left_behind);
+            // A peer has another name until hatui knows its node, and that name is no lost node.
+            let is_peer = |node: &NodeName| replica.ends(node).next().is_some();
+            let lost = history.primaries.keys().filter(|node| is_peer(node) && !replica.is_primary(node));
+            let left_behind = history.left_behind.iter().filter(|(node, primary)| is_peer(node) && is_peer(primary));
+            (replica.lost_primaries, replica.left_behind) =
+                (lost.cloned().collect(), left_behind.map(|(node, primary)| (node.clone(), primary.clone())).collect());
         }
     }
 }
