@@ -254,12 +254,17 @@ fn between_inputs(timeline: &Timeline) -> TimeSet {
 
 /// From each logged run to the next run, as far as the log of its node goes.
 fn logged_by_dc(timeline: &Timeline, running: &BTreeMap<&NodeName, TimeSet>) -> Vec<TimeSpan> {
-    let runs = &timeline.runs.all;
-    let ends = runs.iter().skip(1).map(|run| run.at).chain([NEVER]);
-    let logged =
-        runs.iter().zip(ends).filter(|(run, _)| run.log.is_some() && timeline.initiators.contains(&run.input.node));
-    let spans = logged.filter_map(|(run, to)| {
-        running.get(&run.input.node)?.within(TimeSpan { from: run.at, to }).next().filter(|span| span.from == run.at)
-    });
-    spans.collect()
+    let runs = &timeline.runs;
+    let mut spans = Vec::new();
+    for (position, run) in runs.all.iter().enumerate() {
+        let is_logged = run.log.is_some() && timeline.initiators.contains(&run.input.node);
+        if is_logged
+            && !runs.follows_unknown_runs(position + 1)
+            && let Some(logged) = running.get(&run.input.node)
+        {
+            let to = runs.all.get(position + 1).map_or(NEVER, |next| next.at);
+            spans.extend(logged.within(TimeSpan { from: run.at, to }).next().filter(|span| span.from == run.at));
+        }
+    }
+    spans
 }

@@ -33,6 +33,8 @@ pub(super) struct SchedulerRun {
 pub(super) struct InputComparison {
     pub(super) with: RecordName,
     pub(super) differences: Vec<Occurrence>,
+    /// How many transitions have ordered the operations between the two.
+    pub(super) transitions: usize,
 }
 
 /// What was logged since the run before.
@@ -136,7 +138,7 @@ impl SchedulerRuns {
     pub(super) fn add_repeat(&mut self, at: Stamp, input: &RecordName, differences: Vec<Occurrence>) {
         let last = self.until(at).len().checked_sub(1);
         let logged = last.filter(|last| self.all[*last].at == at && !self.all[*last].has_input);
-        self.set(logged, at, input, Some(InputComparison { with: input.clone(), differences }));
+        self.set(logged, at, input, Some(InputComparison { with: input.clone(), differences, transitions: 0 }));
     }
 
     fn set(&mut self, logged: Option<usize>, at: Stamp, input: &RecordName, comparison: Option<InputComparison>) {
@@ -161,9 +163,18 @@ impl SchedulerRuns {
 
     /// The comparison of a run, if it is with the run directly before it.
     pub(super) fn direct_comparison(&self, position: usize) -> Option<&InputComparison> {
+        self.comparison_with_last_known(position)
+            .filter(|_| self.skipped_before(position) == 0 && !self.follows_unknown_runs(position))
+    }
+
+    /// Whether the operations before a run show runs that the records lack, such as those of another DC.
+    pub(super) fn follows_unknown_runs(&self, position: usize) -> bool {
+        self.comparison_with_last_known(position).is_some_and(|comparison| comparison.transitions > 1)
+    }
+
+    fn comparison_with_last_known(&self, position: usize) -> Option<&InputComparison> {
         let before = &self.all[position.checked_sub(1)?];
-        let comparison = self.all[position].comparison.as_ref()?;
-        let is_direct = before.has_input && is_same_input(&before.input, &comparison.with);
-        (is_direct && self.skipped_before(position) == 0).then_some(comparison)
+        let comparison = self.all.get(position)?.comparison.as_ref()?;
+        (before.has_input && is_same_input(&before.input, &comparison.with)).then_some(comparison)
     }
 }

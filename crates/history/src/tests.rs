@@ -302,3 +302,47 @@ fn monitor_that_ends_with_an_error_is_read_in_the_wording_of_old_versions() {
     );
     assert_eq!(history.incidents[0].cause.text(), "the monitor of db failed on a: Error");
 }
+
+/// a was the DC between two inputs of b, and its records are missing. An input has only the last start of a resource.
+#[test]
+fn start_by_another_dc_can_hide_an_earlier_one() {
+    let operation = |task: &str, call: u32, key: &str, at: &str| {
+        format!(
+            "<lrm><lrm_resources><lrm_resource id='db'><lrm_rsc_op operation='{task}' call-id='{call}' rc-code='0' op-status='0' \
+             interval='0' transition-key='{key}' last-rc-change='{}' exec-time='5'/></lrm_resource></lrm_resources></lrm>",
+            utc(at).secs()
+        )
+    };
+    for (last_start, least) in [("4:20:0:of-a", 0), ("4:11:0:of-a", 97)] {
+        let mut records = Records::default();
+        let inputs = [
+            ("2026-05-04T12:00:00", String::new(), operation("start", 1, "1:1:0:of-b", "2026-05-04T11:00:00")),
+            (
+                "2026-05-04T12:03:00",
+                operation("start", 9, last_start, "2026-05-04T12:02:40"),
+                operation("stop", 2, "3:11:0:of-a", "2026-05-04T12:01:00"),
+            ),
+        ];
+        for (number, (at, on_a, on_b)) in inputs.iter().enumerate() {
+            let cib = format!(
+                "<cib epoch='1' dc-uuid='2' execution-date='{}'><configuration><nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>\
+                 <resources><primitive id='db'/></resources></configuration><status><node_state id='2' uname='b'>{on_b}</node_state>\
+                 <node_state id='1' uname='a'>{on_a}</node_state></status></cib>",
+                utc(at).secs()
+            );
+            records.add_cib(None, &format!("pe-input-{number}.bz2"), &cib, None);
+        }
+        for line in [
+            "2026-05-04T12:00:00.1Z b pengine[1]: notice: Calculated transition 2, saving inputs in /x/pe-input-0.bz2",
+            "2026-05-04T12:00:00.2Z b crmd[1]: notice: Initiating monitor operation db_monitor_10000 locally on b",
+            "2026-05-04T12:01:00.5Z b crmd[1]: notice: Result of stop operation for db on b: ok",
+            "2026-05-04T12:03:00.1Z b pengine[1]: notice: Calculated transition 3, saving inputs in /x/pe-input-1.bz2",
+        ] {
+            records.add_log_line(&NodeName::new("b"), "log", line);
+        }
+        let history = History::of(records, Period::default(), berlin());
+        let downtime = history.incidents.iter().flat_map(|incident| &incident.downtimes).next().unwrap();
+        assert!(downtime.least().as_secs().abs_diff(least) <= 2, "{last_start}: {}", downtime.summary());
+        assert!(downtime.most().unwrap().as_secs() >= 100, "{last_start}: {}", downtime.summary());
+    }
+}

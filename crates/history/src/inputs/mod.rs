@@ -6,6 +6,7 @@ mod status;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use operations::NewCalls;
 pub(super) use status::{attribute_change, failure_expired};
 
 use super::SavedCib;
@@ -103,7 +104,7 @@ impl InputReader {
             (Some(before), Some(after)) => changes(before, after),
             (_, after) => after.into_iter().map(CibChange::Added).collect(),
         };
-        let calls = operations::new_calls(&in_status, &new.source, &mut self.seen_calls);
+        let NewCalls { calls, transitions } = operations::new_calls(&in_status, &new.source, &mut self.seen_calls);
         let expired = old.map_or_default(|old| deadlines::follow(old, new.at, &calls, runs));
         let mut differences = self.read_configuration(old, &new);
         differences.extend(self.read_membership(old, &new));
@@ -116,7 +117,8 @@ impl InputReader {
                 .iter()
                 .filter(|found| matches!(&found.what, OccurrenceKind::Changed(change) if change.kind.is_fault()));
             self.occurrences.extend(faults.cloned());
-            runs.add_input(at, &new.source, old.map(|old| InputComparison { with: old.source.clone(), differences }));
+            let comparison = old.map(|old| InputComparison { with: old.source.clone(), differences, transitions });
+            runs.add_input(at, &new.source, comparison);
         }
         self.previous = Some(new);
     }

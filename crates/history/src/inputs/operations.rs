@@ -21,12 +21,14 @@ pub(super) struct CallIdentity {
     node: NodeName,
 }
 
+pub(super) struct NewCalls {
+    pub(super) calls: Vec<Occurrence>,
+    /// How many transitions have ordered those of them that change a resource.
+    pub(super) transitions: usize,
+}
+
 /// The operations that are in these changes and not in `seen`.
-pub(super) fn new_calls(
-    changes: &[CibChange<'_>],
-    source: &RecordName,
-    seen: &mut BTreeSet<CallIdentity>,
-) -> Vec<Occurrence> {
+pub(super) fn new_calls(changes: &[CibChange<'_>], source: &RecordName, seen: &mut BTreeSet<CallIdentity>) -> NewCalls {
     let mut entries = Vec::new();
     for change in changes {
         match *change {
@@ -36,9 +38,17 @@ pub(super) fn new_calls(
         }
     }
     entries.retain(|entry| identity(*entry).is_some_and(|identity| seen.insert(identity)));
+    let actions = entries.iter().filter(|entry| entry.get("operation") != "monitor");
+    let transitions = actions.filter_map(|entry| transition(*entry)).collect::<BTreeSet<_>>().len();
     let mut calls: Vec<_> = entries.into_iter().filter_map(|entry| occurrence(entry, source)).collect();
     calls.sort_by_key(|occurrence| occurrence.agent_call().map(|call| call.task));
-    calls
+    NewCalls { calls, transitions }
+}
+
+/// The number and the controller in `transition-key="ACTION:NUMBER:RESULT:CONTROLLER"`.
+fn transition(entry: CibElement<'_>) -> Option<[&str; 2]> {
+    let mut fields = entry.get("transition-key").split(':');
+    Some([fields.nth(1)?, fields.nth(1)?])
 }
 
 /// `None`: the operation is pending or was cancelled.
