@@ -249,13 +249,15 @@ impl<'a> Situation<'a> {
         let views = self.cluster.views();
         let locations_of = |view: &'a View| view.locations.as_ref().map(|report| report.value.as_slice());
         let mut fresh = views.values().filter(|view| view.feed_freshness(Feed::Pacemaker, self.now) <= Freshness::Late);
-        self.cluster.source().and_then(locations_of).or_else(|| fresh.find_map(locations_of))
+        self.cluster
+            .configuration_source()
+            .and_then(|(_, view)| locations_of(view))
+            .or_else(|| fresh.find_map(locations_of))
     }
 
     /// The constraints between resources; `None`: unknown.
     pub(crate) fn relations(&self) -> Option<&'a Relations> {
-        let mut views = self.cluster.source().into_iter().chain(self.cluster.views().values());
-        views.find_map(|view| Some(&view.relations.as_ref()?.value))
+        self.cluster.resource_relations()
     }
 
     /// Whether the status is current, and shows no election, no fencing and no running operation.

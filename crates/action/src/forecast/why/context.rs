@@ -49,11 +49,7 @@ impl<'a> WhyContext<'a> {
             previewed,
             graph,
             index,
-            locations: cluster
-                .source()
-                .into_iter()
-                .chain(cluster.views().values())
-                .find_map(|view| view.locations.as_ref()),
+            locations: cluster.locations(),
             stranded: cluster.stranded_volumes(situation.now),
             used: OnceCell::new(),
             scores: scores.map(|scores| by_resource(scores.iter(), |entry| &entry.resource)),

@@ -315,7 +315,7 @@ impl App {
     }
 
     fn clear_offers(&self, targets: &[Subject]) -> Vec<Offer> {
-        let Some(locations) = self.session.live().source().and_then(|view| view.locations.as_ref()) else {
+        let Some(locations) = self.session.live().locations() else {
             return Vec::new();
         };
         let resources: Vec<&ResourceId> =

@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use crate::model::cluster::reducer::Cluster;
+use crate::model::reports::view::{Stamped, View};
 use crate::model::tools::cib::{CibDocument, CibElement, CibReading, NodeAttributes};
 use crate::model::tools::fencing::fence_setup::is_nonzero;
+use crate::model::tools::pacemaker::config::{Location, Relations};
 use crate::model::tools::pacemaker::locations::LocationScore;
 use crate::model::tools::pacemaker::options::{option_in, option_name_in_force};
 use crate::model::tools::pacemaker::resource::Item;
@@ -16,7 +18,7 @@ use crate::model::values::fixes::Fix;
 use crate::model::values::ids::{CibVersion, NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::model::values::units::joined;
-use crate::wire::{Argv, Stamp};
+use crate::wire::{Argv, NodeKey, Stamp};
 
 impl Cluster {
     /// The configuration to show. It stays while that of the next epoch is read.
@@ -60,9 +62,30 @@ impl Cluster {
         self.readiness().rules()?.located.allows(resource, &attributes, Some(now)).ok()
     }
 
+    /// The node with the newest constraints and options. That is the source of the status, unless it has yet to send those that
+    /// another node with the same DC has sent.
+    pub fn configuration_source(&self) -> Option<(&NodeKey, &View)> {
+        self.views().get_key_value(self.state().configuration_source.as_ref()?)
+    }
+
+    /// A section of the configuration, from that node or else from any that has reported it.
+    fn section<'a, T>(&'a self, select: impl Fn(&'a View) -> Option<&'a T>) -> Option<&'a T> {
+        self.configuration_source().map(|(_, view)| view).into_iter().chain(self.views().values()).find_map(select)
+    }
+
+    /// The location constraints; `None`: unknown.
+    pub fn locations(&self) -> Option<&Stamped<Vec<Location>>> {
+        self.section(|view| view.locations.as_ref())
+    }
+
+    /// The constraints between resources; `None`: unknown.
+    pub fn resource_relations(&self) -> Option<&Relations> {
+        self.section(|view| Some(&view.relations.as_ref()?.value))
+    }
+
     /// The value of a cluster option in the CIB, by its old name; `None`: it is not set, or the options are unknown.
     pub fn option(&self, name: &str) -> Option<&Text> {
-        let of_source = self.source().and_then(|view| view.options.as_ref());
+        let of_source = self.configuration_source().and_then(|(_, view)| view.options.as_ref());
         let of_all = self.views().values().filter_map(|view| view.options.as_ref());
         let options = of_source.or_else(|| of_all.max_by_key(|options| options.since))?;
         option_in(&options.value, name)

@@ -281,8 +281,7 @@ impl Cluster {
         };
         let shown = self.state().status.iter().flat_map(|status| &status.bans);
         let shown: Vec<_> = shown.filter(|ban| ban.node == *node && is_own(&ban.resource)).collect();
-        let mut views = self.source().into_iter().chain(self.views().values());
-        let Some(locations) = views.find_map(|view| view.locations.as_ref()) else {
+        let Some(locations) = self.locations() else {
             let counted = shown.iter().filter(|shown| !shown.promoted_only || root.has_roles());
             return counted.map(|shown| ban(&shown.id, false)).collect();
         };

@@ -56,9 +56,8 @@ impl<'a> ResourceIndex<'a> {
         let Some(status) = cluster.state().status.as_deref() else { return index };
         index.add_status(status);
         index.add_fail_counts(cluster, &status.fail_counts);
-        let mut views = cluster.source().into_iter().chain(cluster.views().values());
-        if let Some(relations) = views.find_map(|view| view.relations.as_ref()) {
-            index.add_starts(&relations.value.colocations, relations.value.orders.chunks(1));
+        if let Some(relations) = cluster.resource_relations() {
+            index.add_starts(&relations.colocations, relations.orders.chunks(1));
         }
         if let Some(rules) = cluster.readiness().rules() {
             index.add_rules(rules);

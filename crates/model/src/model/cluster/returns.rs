@@ -200,7 +200,7 @@ impl Cluster {
     /// The removal of all bans of a run from a node, if nothing else keeps the service off it. Its volume has a ban too.
     fn own_bans(&self, service: &Item, node: &NodeName) -> Option<Fix> {
         let is_own = |own: &StartObstacle| matches!(own, StartObstacle::Ban { constraint, .. } if constraint.starts_with(crate::model::tools::pacemaker::config::BAN_PREFIX));
-        let locations = &self.source()?.locations.as_ref()?.value;
+        let locations = &self.locations()?.value;
         let bans = locations.iter().filter(|own| {
             own.id.starts_with(crate::model::tools::pacemaker::config::BAN_PREFIX) && own.node.as_ref() == Some(node)
         });

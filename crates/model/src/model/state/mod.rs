@@ -37,6 +37,8 @@ pub struct ClusterState {
     pub partitions: Vec<Partition>,
     /// The source of the Pacemaker status, and how fresh it is; `None`: no node sent a status.
     pub source: Option<(NodeKey, Freshness)>,
+    /// The source of the constraints and options.
+    pub(in crate::model) configuration_source: Option<NodeKey>,
     /// The Pacemaker status.
     pub status: Option<Arc<PacemakerStatus>>,
     /// The quorum status of the partition that is shown.
@@ -218,11 +220,13 @@ impl ClusterState {
         let nodes = nodes(views, status.as_deref(), &partitions, now);
         let links = links(views, now);
         let replicas = replicas::replicas(views, now);
+        let configuration_source =
+            view.and_then(|view| with_newer_sections(view, views, now)).or(source.as_ref()).cloned();
         let source = source.map(|key| {
             let freshness = views.get(&key).map_or(Freshness::Never, |view| view.status_freshness(now));
             (key, freshness)
         });
-        Self { partitions, source, status, quorum, nodes, links, replicas }
+        Self { partitions, source, configuration_source, status, quorum, nodes, links, replicas }
     }
 }
 
@@ -347,6 +351,21 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
         }
     });
     ranks.max().map(|rank| rank.key.0.clone())
+}
+
+/// A node that only listens sends the sections of the CIB late. Those of a lost DC stay in force until it has caught up.
+fn with_newer_sections<'a>(source: &View, views: &'a BTreeMap<NodeKey, View>, now: Stamp) -> Option<&'a NodeKey> {
+    let dc = source.status()?.dc.name();
+    let is_same_line = |view: &View| {
+        view.status().is_some_and(|status| status.dc.name() == dc)
+            || cib_of(source).map(|version| version.epochs()) >= view.answers.sections
+    };
+    let newer = views.iter().filter(|(_, view)| {
+        view.answers.sections > source.answers.sections
+            && view.feed_freshness(Feed::Pacemaker, now) <= Freshness::Late
+            && is_same_line(view)
+    });
+    newer.max_by_key(|(_, view)| view.answers.sections).map(|(key, _)| key)
 }
 
 /// Whether a node is silent, and another one has reported a later state. That holds also after the other has stopped its daemons.

@@ -108,10 +108,9 @@ pub(super) fn fencing(status: &PacemakerStatus) -> Option<Value> {
     Some(status.fencing.as_ref()?.iter().map(to_json).collect())
 }
 
-/// The location constraints, from the source of the status or else from any node that reports them.
+/// The location constraints.
 pub(super) fn constraints(cluster: &Cluster) -> Option<Value> {
-    let locations =
-        cluster.source().into_iter().chain(cluster.views().values()).find_map(|view| view.locations.as_ref())?;
+    let locations = cluster.locations()?;
     let to_json = |location: &Location| {
         json!({
             "id": location.id,

@@ -30,7 +30,7 @@ pub(super) fn add(metrics: &mut Exposition<'_>, cluster: &Cluster, status: &Pace
         add_item(metrics, item, Parents::default());
     }
     add_fail_counts(metrics, status);
-    for location in cluster.source().iter().flat_map(|view| &view.locations).flat_map(|all| &all.value) {
+    for location in cluster.locations().into_iter().flat_map(|all| &all.value) {
         add_location(metrics, location);
     }
 }

@@ -172,8 +172,7 @@ fn constraints(
     ids: &BTreeSet<&ResourceId>,
     page: &mut PageBuilder,
 ) {
-    let views = context.cluster.views();
-    let locations = context.cluster.source().into_iter().chain(views.values()).find_map(|view| view.locations.as_ref());
+    let locations = context.cluster.locations();
     page.heading("Constraints:");
     let mut any = false;
     for location in locations.iter().flat_map(|report| &report.value) {
@@ -200,8 +199,7 @@ fn constraints(
 
 /// Colocation, order and other constraints with other resources; returns whether there are any.
 fn relations(context: &PageContext<'_>, ids: &BTreeSet<&ResourceId>, page: &mut PageBuilder) -> bool {
-    let mut views = context.cluster.source().into_iter().chain(context.cluster.views().values());
-    let Some(relations) = views.find_map(|view| view.relations.as_ref()).map(|report| &report.value) else {
+    let Some(relations) = context.cluster.resource_relations() else {
         return false;
     };
     let mut lines = Vec::new();
