@@ -8,7 +8,7 @@ use super::scene::Scene;
 use super::symbols;
 use super::widgets::line::columns;
 use crate::model::cluster::findings::Severity;
-use crate::model::{Dc, FenceStatus, Freshness, NodeConnection, Rule};
+use crate::model::{FenceStatus, Freshness, NodeConnection, Rule};
 use crate::text::{Line, Tone};
 
 /// The columns between two slots.
@@ -135,12 +135,7 @@ fn split(scene: &Scene<'_>, has_own_slot: bool) -> Option<HeaderFact> {
 
 fn quorum(scene: &Scene<'_>) -> HeaderFact {
     let quorum = scene.state.quorum.as_ref().filter(|_| scene.cluster.has_current_quorum(scene.now));
-    let dc = scene.state.status.as_ref().filter(|_| scene.status_is_fresh()).map(|status| &status.dc);
-    let quorate = match (quorum, dc) {
-        (Some(quorum), _) => quorum.quorate,
-        (None, Some(Dc::Node { with_quorum, .. })) => *with_quorum,
-        (None, _) => None,
-    };
+    let quorate = scene.cluster.has_quorum(scene.now);
     let (tone, word) = match quorate {
         Some(true) => (Tone::Dim, "yes"),
         Some(false) => (Tone::Bad, "NO"),

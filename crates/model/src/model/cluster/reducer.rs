@@ -42,6 +42,7 @@ use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::tools::outage::planned_stop::{Audience, PlannedStop};
 use crate::model::tools::outage::stored::{Forecasts, StoredReport};
 use crate::model::tools::pacemaker::agents::Agents;
+use crate::model::tools::pacemaker::status::Dc;
 use crate::model::tools::pacemaker::status::PacemakerStatus;
 use crate::model::values::claim::Verdict;
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
@@ -588,6 +589,16 @@ impl Cluster {
     pub fn has_current_quorum(&self, now: Stamp) -> bool {
         self.views.values().any(|view| view.is_fresh(Feed::Corosync, now) && view.quorum.is_some())
             && !self.has_refuted_votes()
+    }
+
+    /// Whether the partition that is shown has quorum, by Corosync or else by Pacemaker; `None`: neither has current data.
+    pub fn has_quorum(&self, now: Stamp) -> Option<bool> {
+        let votes = self.state.quorum.as_ref().filter(|_| self.has_current_quorum(now));
+        let status = self.state.status.as_ref().filter(|_| self.state.has_fresh_status());
+        votes.and_then(|votes| votes.quorate).or_else(|| match status?.dc {
+            Dc::Node { with_quorum, .. } => with_quorum,
+            Dc::Unknown | Dc::None => None,
+        })
     }
 
     /// Whether any node sends current data of a feed.

@@ -40,8 +40,7 @@ fn has_standalone(replicas: &[ReplicaSet]) -> bool {
 }
 
 fn has_lost_quorum(scene: &Scene<'_>) -> bool {
-    let is_lost = scene.state.quorum.as_ref().is_some_and(|quorum| quorum.quorate == Some(false));
-    is_lost && scene.cluster.has_current_quorum(scene.now)
+    scene.cluster.has_quorum(scene.now) == Some(false)
 }
 
 /// The summary of a pane, with its tone. An event is shortened to `room` columns.

@@ -12,7 +12,7 @@ use crate::model::tools::corosync::LinkState;
 use crate::model::tools::pacemaker::member::{Member, NodeKind, NodeState};
 use crate::model::tools::pacemaker::options::option_in;
 use crate::model::tools::pacemaker::resource::Primitive;
-use crate::model::tools::pacemaker::status::{ClusterOptions, Dc, Failure, PacemakerStatus};
+use crate::model::tools::pacemaker::status::{ClusterOptions, Failure, PacemakerStatus};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
@@ -128,7 +128,10 @@ impl<'a> RuleContext<'a> {
     pub(super) fn is_unreachable(&self, name: &NodeName) -> bool {
         let is_present = |row: &&NodeRow| row.member.is_some() && !row.state.is_gone();
         let Some(row) = self.state.node(name).filter(is_present) else { return false };
-        let mut links = self.links_to(name).peekable();
+        // A node that has just started has not tried its links yet.
+        let is_starting =
+            |peer: &NodeName| self.cluster.views().values().any(|view| view.name() == Some(peer) && view.is_starting());
+        let mut links = self.links_to(name).filter(|(peer, ..)| !is_starting(peer)).peekable();
         let all_down = links.peek().is_some() && links.all(|(.., state)| *state != LinkState::Connected);
         let is_live = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
         // A node that is only cut off from the others answers.
@@ -177,20 +180,14 @@ impl<'a> RuleContext<'a> {
     /// A part of the configuration: from the source of the status, else from any node with current data.
     pub(super) fn configured<T>(&self, select: impl Fn(&'a View) -> Option<T>) -> Option<(&'a NodeKey, T)> {
         let from_view = |(key, view): (&'a NodeKey, &'a View)| Some((key, select(view)?));
-        self.source().and_then(from_view).or_else(|| self.fresh(Feed::Pacemaker).find_map(from_view))
+        self.cluster
+            .configuration_source()
+            .and_then(from_view)
+            .or_else(|| self.fresh(Feed::Pacemaker).find_map(from_view))
     }
 
-    /// Whether the partition that is shown has quorum, from Corosync, else from Pacemaker.
     pub(super) fn has_quorum(&self) -> Option<bool> {
-        let corosync = || {
-            let fresh = self.cluster.has_current_quorum(self.now);
-            self.state.quorum.as_ref().filter(|_| fresh).and_then(|quorum| quorum.quorate)
-        };
-        let pacemaker = || match &self.status()?.dc {
-            Dc::Node { with_quorum, .. } => *with_quorum,
-            Dc::Unknown | Dc::None => None,
-        };
-        corosync().or_else(pacemaker)
+        self.cluster.has_quorum(self.now)
     }
 
     /// The nodes of the cluster.

@@ -147,12 +147,8 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let title = format!("DRBD {id}: copy on {node} {}{what}", disk.word());
         let finding = Finding::new(rule, id.on(node), severity, title).help(help);
         let source = copy.self_reported.then(|| (node, format!("disk: {}", disk.word())));
-        // These states are normal for some seconds.
-        let transient = matches!(
-            disk,
-            DiskState::Attaching | DiskState::Detaching | DiskState::Negotiating | DiskState::Consistent
-        );
-        results.push(raise_after(context.with_evidence(Feed::Drbd, finding, source), if transient { 10 } else { 0 }));
+        results
+            .push(raise_after(context.with_evidence(Feed::Drbd, finding, source), passing_time_s(disk, replica, node)));
     }
     let unknown_list = list(&unknown_nodes);
     if good == 0 && wanted > 0 {
@@ -178,6 +174,16 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         results.push(raise_after(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)), 1));
     }
     results
+}
+
+/// For how long a state of a copy is normal.
+fn passing_time_s(disk: &DiskState, replica: &ReplicaSet, node: &NodeName) -> u64 {
+    match disk {
+        DiskState::Attaching | DiskState::Detaching | DiskState::Negotiating | DiskState::Consistent => 10,
+        // `drbdadm up` makes the volume before it attaches and connects it.
+        DiskState::Diskless if replica.is_alone(node) && !replica.is_primary(node) => 3,
+        _ => 0,
+    }
 }
 
 /// Why a node that sends data has no state for its copy.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::context::RuleContext;
 use super::context::on;
 use super::resources::has_started;
 use crate::model::cluster::resource_index::{Prerequisites, ResourceIndex};
@@ -71,9 +72,11 @@ pub(super) fn unmet<'a>(index: &ResourceIndex<'a>, service: &Item) -> Vec<Needed
 }
 
 /// The resource that must be started or promoted before a stopped service, with its state: `store (Promoting on a)`.
-pub(super) fn waits_for(index: &ResourceIndex<'_>, service: &ResourceId) -> Option<String> {
+pub(super) fn waits_for(context: &RuleContext<'_>, index: &ResourceIndex<'_>, service: &ResourceId) -> Option<String> {
     let missing = unmet(index, index.root(service)?).first()?.missing_parts(index);
     let part = missing.into_iter().min_by_key(|part| (!part.role.is_moving(), part.on.is_empty()))?;
     let state = if part.has_failed() { "FAILED" } else { part.role.word() };
-    Some(format!("{} ({state}{})", part.id, on(&part.on)))
+    let was =
+        if part.on.iter().any(|node| context.is_gone(node) || context.is_unreachable(node)) { "was " } else { "" };
+    Some(format!("{} ({was}{state}{})", part.id, on(&part.on)))
 }

@@ -6,7 +6,7 @@ use super::context::{RuleContext, list};
 use super::finding::Finding;
 use super::rules::Rule;
 use super::topic::Topic;
-use super::{RuleOutcome, Severity, raise, unknown, warning};
+use super::{RuleOutcome, Severity, raise, raise_after, unknown, warning};
 use crate::model::cluster::fencing::fenceability::FenceObstacle;
 use crate::model::cluster::readiness::{FailoverObstacle, ObstacleKind};
 use crate::model::tools::pacemaker::member::NodeKind;
@@ -117,5 +117,7 @@ fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -
         .meaning(format!("The cluster could not recover if {node} were lost{more}"))
         .steps(fixes)
         .help(fix!["all causes: ", Remedy::WhatIfLost(node.clone())]);
-    Some(raise(finding))
+    // A copy of DRBD 9 is Consistent for a moment whenever it loses its Primary.
+    let may_pass = obstacles.iter().all(|obstacle| obstacle.kind == ObstacleKind::Copies);
+    Some(raise_after(finding, u64::from(may_pass)))
 }

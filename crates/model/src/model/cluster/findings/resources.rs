@@ -337,7 +337,7 @@ fn down_finding(
             Finding::of_down(Rule::ResourceDown, service, DownState::Stopped, "nothing starts without a fence device");
         return context.with_status_evidence(finding.help(Fix::advice(ADD_FENCE_DEVICE)), state);
     }
-    let cause = match waits_for(index, service).filter(|_| !starting) {
+    let cause = match waits_for(context, index, service).filter(|_| !starting) {
         Some(first) => format!("waits for {first}"),
         None => format!("{part}{state}"),
     };

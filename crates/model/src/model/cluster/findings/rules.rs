@@ -60,7 +60,7 @@ rules! {
     LinkOnLoopback       "link-on-loopback"       Links    0     -        -     -        -     -        -      -        -        NoJoin    Own(links::on_loopback);
     CorosyncConfDiffers  "corosync-conf-differs"  Status   0     -        -     Return   -     -        -      -        -        Split     SETUP;
     RingAddressMissing   "ring-address-missing"   Status   0     -        -     Return   -     -        -      -        -        Split     SETUP;
-    SplitCluster         "split-cluster"          Quorum   case  -        -     -        -     Corosync -      Status   -        -         Own(quorum::partitioned);
+    SplitCluster         "split-cluster"          Quorum   0     -        -     -        -     Corosync -      Status   -        -         Own(quorum::partitioned);
     WaitsForAll          "waits-for-all"          Quorum   0     -        -     -        -     Corosync -      -        -        -         Own(quorum::no_quorum);
     NoQuorum             "no-quorum"              Quorum   0     -        -     -        -     Corosync -      -        -        -         With(Rule::WaitsForAll);
     Survived             "survived"               Status   0     -        -     -        -     -        -      -        -        -         Own(survival::survived);
@@ -154,7 +154,7 @@ rules! {
     HandlerConstraint    "handler-constraint"     Status   case  -        -     Failover -     -        -      -        -        -         With(Rule::LeftOver);
     NodeHealth           "node-health"            Status   0     -        Other -        -     -        -      -        -        Host      Own(nodes::health);
     NodeShutdown         "node-shutdown"          Status   0     -        Out   -        -     -        -      -        -        -         Own(nodes::shutdown);
-    NoFailover           "no-failover"            Status   0     -        -     -        Count -        -      Failover -        -         Own(readiness::no_failover);
+    NoFailover           "no-failover"            Status   case  -        -     -        Count -        -      Failover -        -         Own(readiness::no_failover);
     DcRestless           "dc-restless"            Status   0     -        -     -        -     -        -      -        -        -         Own(quorum::dc_flapping);
     NameUnresolved       "name-unresolved"        Machines 0     -        -     Return   -     -        -      -        -        NoJoin    Own(network::names);
     CannotRejoin         "cannot-rejoin"          Status   case  -        -     Return   -     -        -      -        -        NoJoin    Own(nodes::cannot_rejoin);
