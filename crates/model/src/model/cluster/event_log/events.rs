@@ -116,13 +116,7 @@ impl EventLog {
                     continue;
                 }
             }
-            let mut lines = match (key, before(key)) {
-                (FactKey::Resource(id), Some(before)) => {
-                    let has_run_on = |node: &NodeName| self.starts.has_same(&starts, id, node);
-                    placement_lines(id, before, Some(&reported.fact), status, has_run_on)
-                }
-                (key, before) => changed(key, before, Some(&reported.fact)),
-            };
+            let mut lines = self.lines_of(key, before(key), Some(&reported.fact), status, &starts);
             if matches!(key, FactKey::Resource(id) if twice.contains(id)) {
                 for (.., severity) in &mut lines {
                     *severity = Warning;
@@ -134,9 +128,34 @@ impl EventLog {
             if let Some((pair, _)) = pair_state(key, &reported.fact) {
                 self.pair_states.remove(&pair);
             }
-            self.push_lines(changed(key, Some(&reported.fact), None), &reported.source, at);
+            self.push_lines(self.lines_of(key, Some(&reported.fact), None, status, &starts), &reported.source, at);
         }
         self.starts.add(starts);
+    }
+
+    /// The log lines for a change of a fact. `starts` are those of `status`.
+    fn lines_of(
+        &self,
+        key: &FactKey,
+        before: Option<&Fact>,
+        after: Option<&Fact>,
+        status: Option<&PacemakerStatus>,
+        starts: &KnownStarts,
+    ) -> Vec<EventLine> {
+        let (FactKey::Resource(id), Some(_)) = (key, before) else { return changed(key, before, after) };
+        let (before, after) = (roles(before), roles(after));
+        let left = before.keys().filter(|node| !after.contains_key(*node));
+        let mut lines: Vec<EventLine> = left.map(|node| line(id, format!("Stopped on {node}"), Info)).collect();
+        for (node, role) in after.iter().filter(|(node, role)| before.get(*node) != Some(*role)) {
+            // A resource has one role for all its nodes, and a fence device starts elsewhere before its lost node is fenced.
+            let member = status.and_then(|status| status.member(node));
+            if member.is_some_and(|member| member.state() == NodeState::UncleanOffline) {
+                continue;
+            }
+            let still = if self.starts.has_same(starts, id, node, role) { "still " } else { "" };
+            lines.push(line(id, format!("{still}{role} on {node}"), Info));
+        }
+        lines
     }
 
     /// Adds an event for each resource that is gone from the status. The fact of a group also ends with its first member.
@@ -225,7 +244,7 @@ fn line(subject: impl AsRef<str>, description: impl AsRef<str>, severity: Severi
     (Text::new(subject.as_ref()), Text::new(description.as_ref()), severity)
 }
 
-/// The log lines for a change of a fact.
+/// The log lines for a change of any fact but the places of a resource.
 fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<EventLine> {
     match (key, before, after) {
         (FactKey::Members, Some(Fact::Names(before)), Some(Fact::Names(after))) => {
@@ -233,7 +252,6 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
             let joined = after.difference(before).map(|name| line(name, "joined the membership", Info));
             lost.chain(joined).collect()
         }
-        (FactKey::Resource(id), Some(before), _) => placement_lines(id, before, after, None, |_| false),
         // Fencing from before the start comes from the history.
         (FactKey::Fencing(name), _, Some(Fact::Fencing { description, is_pending, has_failed }))
             if before.is_some() || *is_pending =>
@@ -242,29 +260,6 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
         }
         _ => word_changed(key, before.is_some(), after.map(ToString::to_string).as_deref()).into_iter().collect(),
     }
-}
-
-/// The log lines for the new places of a resource. `has_run_on`: whether it runs on a node by a start that the log has had.
-fn placement_lines(
-    id: &ResourceId,
-    before: &Fact,
-    after: Option<&Fact>,
-    status: Option<&PacemakerStatus>,
-    has_run_on: impl Fn(&NodeName) -> bool,
-) -> Vec<EventLine> {
-    let (before, after) = (roles(Some(before)), roles(after));
-    let left = before.keys().filter(|node| !after.contains_key(*node));
-    let mut lines: Vec<EventLine> = left.map(|node| line(id, format!("Stopped on {node}"), Info)).collect();
-    for (node, role) in after.iter().filter(|(node, role)| before.get(*node) != Some(*role)) {
-        // A resource has one role for all its nodes, and a fence device starts elsewhere before its lost node is fenced.
-        let member = status.and_then(|status| status.member(node));
-        if member.is_some_and(|member| member.state() == NodeState::UncleanOffline) {
-            continue;
-        }
-        let still = if has_run_on(node) { "still " } else { "" };
-        lines.push(line(id, format!("{still}{role} on {node}"), Info));
-    }
-    lines
 }
 
 /// The role of a resource on each node.

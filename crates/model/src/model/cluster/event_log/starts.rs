@@ -1,5 +1,5 @@
-//! The operations by which resources run. After a split, or while a DC collects its status, a resource vanishes and returns
-//! without one, and that is no start.
+//! The operations by which resources have their roles. After a split, or while a DC collects its status, a role vanishes and returns
+//! without one, and that is nothing new.
 
 use std::collections::BTreeMap;
 
@@ -7,49 +7,49 @@ use crate::model::tools::pacemaker::resource::Role;
 use crate::model::tools::pacemaker::status::{PacemakerStatus, Task};
 use crate::model::values::ids::{NodeName, ResourceId};
 
-/// The start or promotion by which a resource has its role on a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Start {
-    task: Task,
-    began_epoch: u64,
-}
-
+/// For each role that a resource has had on a node, when the operation began that gave it this role.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(super) struct KnownStarts(BTreeMap<ResourceId, BTreeMap<NodeName, Start>>);
+pub(super) struct KnownStarts(BTreeMap<ResourceId, BTreeMap<(NodeName, Role), u64>>);
 
 impl KnownStarts {
-    /// The starts of the resources that are Started or Promoted in a status.
+    /// The resources of a status that are Started, Promoted, or between two roles.
     pub(super) fn of(status: &PacemakerStatus) -> Self {
-        let mut operations: BTreeMap<(&str, &NodeName), Start> = BTreeMap::new();
+        let mut completed = BTreeMap::new();
         for done in &status.operations {
-            let start = Start { task: done.task, began_epoch: done.began_epoch };
-            operations.insert((done.resource.without_instance(), &done.node), start);
+            completed.insert((done.resource.without_instance(), &done.node), done);
+        }
+        let mut running = BTreeMap::new();
+        for begun in &status.running_operations {
+            running.insert((begun.resource.without_instance(), &begun.node), begun.began_epoch);
         }
         let mut starts = Self::default();
         for part in status.primitives() {
-            let task = match part.role {
-                Role::Started => Task::Start,
-                Role::Promoted => Task::Promote,
-                _ => continue,
-            };
             for node in &part.on {
-                if let Some(last) = operations.get(&(part.id.without_instance(), node)).filter(|own| own.task == task) {
-                    starts.0.entry(part.id.clone()).or_default().insert(node.clone(), *last);
+                let place = (part.id.without_instance(), node);
+                let last = |task| completed.get(&place).filter(|done| done.task == task).map(|done| done.began_epoch);
+                let began = match &part.role {
+                    Role::Started => last(Task::Start),
+                    Role::Promoted => last(Task::Promote),
+                    role => running.get(&place).copied().filter(|_| role.is_moving()),
+                };
+                if let Some(began) = began {
+                    starts.0.entry(part.id.clone()).or_default().insert((node.clone(), part.role.clone()), began);
                 }
             }
         }
         starts
     }
 
-    /// Whether a resource runs on a node by the same start in both.
-    pub(super) fn has_same(&self, other: &Self, id: &ResourceId, node: &NodeName) -> bool {
-        let [known, present] = [self, other].map(|starts| starts.0.get(id).and_then(|nodes| nodes.get(node)));
+    /// Whether a resource has a role on a node by the same operation in both.
+    pub(super) fn has_same(&self, other: &Self, id: &ResourceId, node: &NodeName, role: &Role) -> bool {
+        let place = (node.clone(), role.clone());
+        let [known, present] = [self, other].map(|starts| starts.0.get(id).and_then(|places| places.get(&place)));
         known.is_some() && known == present
     }
 
     pub(super) fn add(&mut self, newer: Self) {
-        for (id, nodes) in newer.0 {
-            self.0.entry(id).or_default().extend(nodes);
+        for (id, places) in newer.0 {
+            self.0.entry(id).or_default().extend(places);
         }
     }
 }

@@ -108,14 +108,15 @@ impl Cluster {
         let mut best = BTreeMap::new();
         for &key in &ranked {
             let (Some(facts), Some(view)) = (self.facts.get(key), self.views.get(key)) else { continue };
-            let own_name = view.name();
             for (fact_key, fact) in facts.iter() {
                 let is_overtaken = fact_key.feed() == Feed::Pacemaker && view.answers.overtaken.is_some();
                 if is_overtaken || !view.is_fresh(fact_key.feed(), now) {
                     continue;
                 }
-                let own = matches!(fact_key, FactKey::Disk(_, _, node) | FactKey::DrbdRole(_, node) if Some(node) == own_name);
-                if own || !best.contains_key(fact_key) {
+                // A node's own report about its DRBD counts, also that the resource is down.
+                let is_left_to_owner = matches!(fact_key, FactKey::Disk(..) | FactKey::DrbdRole(..))
+                    && ranked.iter().any(|other| *other != key && self.covers(other, fact_key, now));
+                if !is_left_to_owner && !best.contains_key(fact_key) {
                     let reported = Reported { fact: fact.clone(), source: key.clone() };
                     best.insert(fact_key.clone(), reported);
                 }
