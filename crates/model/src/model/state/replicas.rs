@@ -199,9 +199,18 @@ pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Repli
             by_name.entry(name).or_default().push(NodeReport { me, resource });
         }
     }
-    let lost = views.values().filter(|view| view.is_past(Feed::Corosync)).filter_map(View::name).collect();
+    let lost = views.values().filter(|view| is_lost(view, views, now)).filter_map(View::name).collect();
     let peers = Peers { names: PeerNames::new(views), lost };
     by_name.into_iter().map(|(name, reports)| replica(name, &reports, &peers, policies(views, name, now))).collect()
+}
+
+/// Whether a node was lost or fenced, has not answered since, and is in no later membership of Corosync.
+fn is_lost(view: &View, views: &BTreeMap<NodeKey, View>, now: Stamp) -> bool {
+    let Some(lost_at) = view.lost_since(Feed::Corosync) else { return false };
+    let id = view.quorum.as_ref().and_then(|own| own.value.local);
+    let rings = views.values().filter(|other| other.is_fresh(Feed::Corosync, now)).flat_map(|other| &other.quorum);
+    let mut members = rings.filter(|ring| ring.since > lost_at).flat_map(|ring| &ring.value.members);
+    !members.any(|voter| Some(voter.id) == id)
 }
 
 /// The configuration of a resource on each node.
@@ -403,8 +412,12 @@ impl CopyPair {
         let verify = state.is_verify();
         // Each end updates its numbers every few seconds: the larger progress is the later one. While the bitmaps are
         // exchanged there is none.
+        // The source learns of the end a moment after the target, and its numbers can be those of the beginning.
+        let has_ended = !verify && self.reports().any(|(.., own)| own.replication == Some(Replication::Established));
         let moving = || {
-            let moves = |end_report: &&PeerVolume| end_report.replication.as_ref().is_some_and(Replication::is_moving);
+            let moves = |end_report: &&PeerVolume| {
+                !has_ended && end_report.replication.as_ref().is_some_and(Replication::is_moving)
+            };
             self.reports().map(|(.., end_report)| end_report).filter(moves)
         };
         let done = moving().filter_map(|end_report| end_report.done).max();
@@ -415,7 +428,7 @@ impl CopyPair {
         } else if state.is_congested() {
             (self.reports().filter_map(|(.., report)| report.out_of_sync_kib).max(), None)
         } else {
-            (out_of_sync.min().or(end_report.out_of_sync_kib), None)
+            (out_of_sync.min().or(end_report.out_of_sync_kib.filter(|_| !has_ended)), None)
         };
         // One end reports `peer`, and the other the reason.
         let mut held_back = end_report.resync_suspended.clone().unwrap_or_default();

@@ -25,8 +25,9 @@ impl Cluster {
             // A node that a peer has lost is asked by its cheapest tools. A stream of DRBD needs no question.
             let lost = view.lost_since(Feed::Drbd);
             let drbd_lost = lost.filter(|_| view.drbd_mode == Some(DrbdMode::Polled));
+            let votes = view.votes_refuted_since().max(self.votes_doubted_since(view));
             for (feed, since) in [
-                (Feed::Corosync, view.votes_refuted_since().max(self.votes_doubted_since(view)).max(lost)),
+                (Feed::Corosync, votes.max(self.links_doubted_since(view)).max(lost)),
                 (Feed::Pacemaker, view.status_contradicted_since().max(self.overtaken_since(node, view, now))),
                 (Feed::Drbd, view.roles_contradicted_since().max(drbd_lost)),
             ] {
@@ -76,6 +77,20 @@ impl Cluster {
             view.cib.as_ref().filter(|cib| cib.value.have_quorum.is_some_and(|own| Some(own) != votes.quorate));
         let signs = of_rings.chain(view.changes.members_at).chain(header.map(|cib| cib.since));
         signs.max().filter(|at| view.is_after_answer(*at, Feed::Corosync))
+    }
+
+    /// When the other end of a link has reported another state, for a watcher that cannot notice one.
+    fn links_doubted_since(&self, view: &View) -> Option<Stamp> {
+        let name = view.name().filter(|_| view.answers.lacks_triggers)?;
+        let disputed = self.state.links.iter().filter(|link| link.disputed());
+        let peers: Vec<_> =
+            disputed.filter(|link| link.a == *name || link.b == *name).flat_map(|link| [&link.a, &link.b]).collect();
+        let others =
+            self.views.values().filter(|other| other.name().is_some_and(|own| own != name && peers.contains(&own)));
+        others
+            .filter_map(|other| Some(other.links.as_ref()?.since))
+            .max()
+            .filter(|at| view.is_after_answer(*at, Feed::Corosync))
     }
 
     /// Whether Pacemaker has reported other members than the votes that are shown, and Corosync has not answered since.
