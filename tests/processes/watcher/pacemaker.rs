@@ -151,6 +151,37 @@ fn daemon_document_is_followed_by_query() {
     assert!(watcher.nth("document", 3).text().contains("so it is"));
 }
 
+/// On a slow node, much time passes between the end of a query and the next look at the daemon's output.
+#[test]
+fn daemon_document_from_the_time_of_a_query_is_not_sent_after_it() {
+    let node = &Node::new();
+    let document =
+        |what: &str| format!("<pacemaker-result >\n<x what=\"{what}\"/>\n<status code=\"0\"/>\n</pacemaker-result>\n");
+    node.put(&status_stub_file("out"), &document("first"));
+    node.put("crm_mon.out", &document("first"));
+    let watcher = node.watch_without_polling("pacemaker");
+    until("its first word", || node.calls("brought") == 1);
+    watcher.wait_for_beats(3);
+    let queries = node.calls(STATUS);
+    // The query lasts until this pipe is closed.
+    let answer = node.dir.join(status_stub_file("out"));
+    node.remove(&status_stub_file("out"));
+    assert!(std::process::Command::new("mkfifo").arg(&answer).status().unwrap().success());
+    watcher.send("w");
+    let mut answer = std::fs::File::options().write(true).open(answer).unwrap();
+    node.put("crm_mon.out", &document("older"));
+    node.trigger("draw");
+    until("another word", || node.calls("brought") == 2);
+    // A long answer keeps the shell busy.
+    let newer = document(&"newer\n".repeat(200_000));
+    node.put(&status_stub_file("out"), &newer);
+    std::io::Write::write_all(&mut answer, newer.as_bytes()).unwrap();
+    drop(answer);
+    assert!(watcher.nth("document", 2).text().contains("newer"));
+    until("the query that replaces it", || node.calls(STATUS) > queries + 1);
+    assert!(watcher.frames_of("document").iter().all(|frame| !frame.text().contains("older")));
+}
+
 #[test]
 fn daemon_error_document_triggers_query() {
     let node = &Node::new();

@@ -11,7 +11,7 @@ start() {
   # dirty: a status query is wanted, since wanted_at. is_urgent: it need not wait. well: the last one has succeeded.
   dirty=1 is_urgent='' well='' wanted_at=$now changed_at=0
   # When each query has last ended, and how long that for the status took.
-  status_at=0 version_at=0 duration=0
+  status_at=0 version_at=0 duration=0 has_queried=''
   # Nothing runs before denied_until, and no status query before retry_at.
   denied_until=0 retry_at=0 remote_at=0
   epoch='' sections_epoch='' sections_at=0 live_header='' live_cib=''
@@ -43,8 +43,8 @@ send_document() {
 
 # The daemon prints the first of several changes at once, and the next ones up to 2 s later. So a query follows.
 forward_document() {
-  # What was printed during the last query can be older than its result.
-  if ! read_stream || [ "$pace" = header ] || ((now < status_at + 2)); then
+  # What was printed during the last step can be older than the result of its query.
+  if ! read_stream || [ "$pace" = header ] || [ -n "$has_queried" ]; then
     is_urgent=1
     return
   fi
@@ -83,7 +83,7 @@ query_status() {
   ask_status
   count_time
   say "beat cpu=$((used - before))0"
-  status_at=$now due=$now duration=$took dirty='' well='' is_urgent=''
+  status_at=$now due=$now duration=$took dirty='' well='' is_urgent='' has_queried=1
   if send_document && [ "$rc" = 0 ]; then
     well=1
     confirm
@@ -142,6 +142,7 @@ step() {
   ! is_left_alone || { stop_trigger; return; }
   ((now >= denied_until)) || return 0
   [ -z "$has_printed" ] || forward_document
+  has_queried=''
   [ -z "$wake" ] || { wake=''; note_change; }
   if is_status_due; then
     query_status
