@@ -15,6 +15,7 @@
 
 mod appearance;
 mod background;
+mod backlog;
 pub(crate) mod backoff;
 pub(crate) mod backup_file;
 mod client;

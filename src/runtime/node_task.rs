@@ -15,6 +15,7 @@ use std::sync::Arc;
 use tokio::sync::{Notify, Semaphore, broadcast, mpsc, watch};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
+use super::backlog::Backlog;
 use super::backoff::{HOST_KEY_PAUSE, REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
 use super::reader::NodeReader;
@@ -296,6 +297,7 @@ struct WatcherState {
     start_at: Instant,
     failures: u32,
     began: Instant,
+    backlog: Backlog,
 }
 
 struct Watchers<'a> {
@@ -323,7 +325,14 @@ impl Watchers<'_> {
         }
         let now = instant();
         for feed in Feed::ALL {
-            let running = WatcherState { process: None, next_keepalive: now, start_at: now, failures: 0, began: now };
+            let running = WatcherState {
+                process: None,
+                next_keepalive: now,
+                start_at: now,
+                failures: 0,
+                began: now,
+                backlog: Backlog::default(),
+            };
             self.running.insert(feed, running);
         }
         self.last_data = now;
@@ -388,6 +397,7 @@ impl Watchers<'_> {
             Ok(Ok(process)) => {
                 if let Some(running) = self.running.get_mut(&feed) {
                     (running.process, running.began, running.next_keepalive) = (Some(process), now, now);
+                    running.backlog = Backlog::default();
                 }
                 Ok(())
             }
@@ -436,11 +446,19 @@ impl Watchers<'_> {
     async fn output(&mut self, feed: Feed, output: Output) -> Result<(), Disconnect> {
         let node = self.watched.key.clone();
         match output {
-            Output::Stdout(bytes) => {
+            Output::Stdout(mut bytes) => {
+                let mut exit = None;
+                if let Some(WatcherState { process: Some(process), backlog, .. }) = self.running.get_mut(&feed) {
+                    exit = backlog.gather(&mut bytes, |context| process.poll_next(context)).await;
+                }
                 self.last_data = instant();
                 // The connection works: the next failure counts as the first one.
                 *self.failures = 0;
-                self.send(ClusterEvent::FeedBytes { node, feed, bytes }).await
+                self.send(ClusterEvent::FeedBytes { node, feed, bytes }).await?;
+                match exit {
+                    Some(exit) => self.feed_ended(feed, exit).await,
+                    None => Ok(()),
+                }
             }
             // Output of login scripts, and tool errors that are also reported on standard output.
             Output::Stderr(bytes) => {

@@ -73,7 +73,11 @@ impl Sim {
 
     /// The ssh server of a node hangs, or works again. The cluster notices nothing.
     pub fn hang_login(&mut self, node: usize, hangs: bool) {
+        let has_hung = self.world.hardships.hung_logins.contains(&node);
         set_member(&mut self.world.hardships.hung_logins, node, hangs);
+        if has_hung && !hangs {
+            self.world.send_backlog(node);
+        }
     }
 
     /// While this node only listens, its CIB header comes 3 s after its status, and its constraints a second later.

@@ -311,6 +311,14 @@ impl World {
         }
     }
 
+    /// What has changed while the ssh server of a node hung arrives as soon as that works again.
+    pub(super) fn send_backlog(&mut self, node: Ix) {
+        let own = self.runs.iter().filter(|(_, run)| run.node == node && run.watch.is_some());
+        for id in Vec::from_iter(own.map(|(id, _)| *id)) {
+            self.after(Duration::from_millis(1), SimEvent::Poll(id));
+        }
+    }
+
     fn drbd_watchers(&self, index: usize) -> Vec<(RunId, Ix)> {
         let is_watcher = |run: &SimRun| run.watch.as_ref().is_some_and(|watch| watch.feed == FeedKind::Drbd);
         let is_watcher = |run: &SimRun| is_watcher(run) && self.disks[index].end(run.node).is_some();
