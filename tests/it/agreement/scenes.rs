@@ -133,6 +133,35 @@ async fn each_frame_of_a_failover_is_true() {
     assert!(reports.is_empty(), "{}", reports.join("\n"));
 }
 
+#[tokio::test(start_paused = true)]
+async fn demotion_that_a_power_cut_ends_is_not_in_the_result() {
+    let mut play = start(TWO_NODES, 1).await;
+    play.cause(Mishap::Slow { resource: "store", task: "demote", seconds: 8 }).await;
+    play.cause(Mishap::OwnMove { service: "web", node: 1 }).await;
+    play.watch_ms(5_000).await;
+    assert!(play.truth.now().roles.iter().any(|own| own.role == "Demoting"));
+    play.cause(Mishap::PowerCut(0)).await;
+    for _ in 0..40 {
+        play.watch_ms(500).await;
+        assert!(
+            !play.screen().contains("(Demoting on") || play.truth.now().rings[0].unclean.is_empty(),
+            "{}",
+            play.screen()
+        );
+    }
+    let marks = &play.open.app.session.actions().stopwatch().latest().unwrap().marks;
+    let of_store: Vec<_> = marks.iter().filter(|mark| mark.of == "store").map(|mark| mark.phase).collect();
+    assert_eq!(of_store, [OutagePhase::Promoted]);
+
+    // The history has the loss of the node as a second incident, in which only the disk goes down.
+    play.repair().await;
+    play.compare_outages().await;
+    let services: Vec<_> =
+        play.open.app.ledger().outages().map(|entry| entry.service.as_ref().unwrap().as_str()).collect();
+    assert_eq!(services, ["web"]);
+    play.assert_agreement();
+}
+
 /// The status lists a node that was fenced by hand as online, until Corosync has lost it.
 #[tokio::test(start_paused = true)]
 async fn panes_show_no_present_role_on_a_fenced_node() {

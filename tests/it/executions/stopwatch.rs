@@ -117,7 +117,7 @@ fn a_service_that_stops_again_at_once_counts_as_down_all_the_time() {
     assert_eq!((stopwatch.over().len(), stopwatch.running()), (1, None), "one course, and it is over");
     assert_eq!(
         timeline(stopwatch.of_action(began).expect("the action's")),
-        "move web to ha-node-2: 0 command move web to ha-node-2, 0 stopped web-ip, 1 started web-ip, 2 stopped web-ip, \
+        "move web to ha-node-2: 0 command move web to ha-node-2, 0 stopped web-ip, \
          3 started web-ip, 3 healthy web-ip; down: web-ip 3 s; took 3 s"
     );
 }
@@ -554,7 +554,7 @@ fn long_outage_keeps_first_events_and_counts_rest() {
     for _ in 0..150 {
         for toml in ["Stopped", "Started ha-node-1"] {
             world.apply(&format!("resources = {{ \"web/web-ip\" = \"{toml}\" }}"));
-            advance(&mut stopwatch, &mut world, 1);
+            advance(&mut stopwatch, &mut world, 2);
         }
     }
     let outage = stopwatch.running().expect("a course");

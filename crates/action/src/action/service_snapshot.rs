@@ -215,6 +215,14 @@ impl ServiceSnapshot {
             && (own.peek().is_none() || own.any(|(id, _)| self.serving.get(id).is_some_and(|on| on.contains(node))))
     }
 
+    /// Whether a node is lost without a shutdown, or was fenced since an earlier observation.
+    pub(super) fn has_lost_uncleanly(&self, node: &NodeName, before: &Self) -> bool {
+        self.lost.contains(node)
+            && (self.suspects.contains(node)
+                || before.suspects.contains(node)
+                || self.fenced.get(node) != before.fenced.get(node))
+    }
+
     /// Whether a part starts after another one of its service.
     pub(super) fn needs(&self, part: &ResourceId, other: &ResourceId) -> bool {
         self.is_same_service(part, other) && self.positions.get(other) < self.positions.get(part)

@@ -14,6 +14,7 @@ mod returns;
 mod timeline;
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 pub use phases::{PhaseHints, PhaseLength, phase_lengths, stored_end, stored_phase_lengths};
 use returns::NodeReturns;
@@ -393,6 +394,14 @@ impl Stopwatch {
         }
     }
 
+    /// When nodes were lost. One that has rejoined without a report to hatui still has the last report of its earlier loss.
+    fn loss_time(&self, nodes: &BTreeSet<NodeName>, at: Stamp, situation: Situation<'_>) -> Stamp {
+        let by_report = evidence::loss_time(situation, nodes, at).latest;
+        let is_earlier_loss =
+            |outage: &OutageTimeline| outage.last > by_report && nodes.iter().all(|node| outage.has_lost(node));
+        if self.finished.iter().any(is_earlier_loss) { at } else { by_report }
+    }
+
     /// Notes the events between two observations. `gap_start`: the start of a gap without data; `None`: no gap.
     fn note(
         &mut self,
@@ -417,8 +426,7 @@ impl Stopwatch {
             .collect();
         let is_lost = marks.iter().any(|(phase, _)| matches!(phase, OutagePhase::Lost));
         let begins = !stopped.is_empty() || is_lost;
-        let lost_at =
-            if is_lost { evidence::loss_time(situation, &(&snapshot.lost - &before.lost), at).latest } else { at };
+        let lost_at = if is_lost { self.loss_time(&(&snapshot.lost - &before.lost), at, situation) } else { at };
         // The earlier loss of a node without services must not give its title and its start to what it has not caused.
         let has_failure = marks.iter().any(|(phase, _)| *phase == OutagePhase::Failed);
         let is_loss_settled = before.suspects.is_empty() && situation.has_quorum() == Some(true);
@@ -437,14 +445,21 @@ impl Stopwatch {
         }
         let Some(outage) = &mut self.running else { return };
         for id in before.stopping.difference(&snapshot.stopping) {
-            outage.finish_stop(id, at);
+            let is_cut_short = |node: &NodeName| snapshot.has_lost_uncleanly(node, before);
+            if outage.down.get(id).is_some_and(|part| part.ran_on.iter().any(is_cut_short)) {
+                outage.take_stop_mark(id);
+            } else {
+                outage.finish_stop(id, at);
+            }
         }
         // With a stop among them, the events keep the order in which they are listed.
         let is_takeover =
             (is_lost || outage.has(OutagePhase::Lost)) && marks.iter().all(|(phase, _)| *phase != OutagePhase::Stopped);
         let mut previous = outage.marks.last().map_or(outage.began, |mark| mark.at);
         for (phase, subject) in marks {
-            if outage.has_only_thawed(phase, &subject, snapshot, situation) {
+            if outage.has_only_thawed(phase, &subject, snapshot, situation)
+                || (phase == OutagePhase::Stopped && outage.retract_early_start(&subject, snapshot, at))
+            {
                 continue;
             }
             let time = match phase {

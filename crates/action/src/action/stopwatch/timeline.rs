@@ -287,7 +287,21 @@ impl OutageTimeline {
         }
     }
 
-    fn take_stop_mark(&mut self, id: &ResourceId) -> Option<PhaseMark> {
+    /// Removes the mark of a start that the next status shows as still under way, and returns whether it did. That is no stop.
+    pub(super) fn retract_early_start(&mut self, subject: &str, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
+        let id = ResourceId::new(subject);
+        let Some(last) = self.marks.iter().rposition(|mark| mark.of == subject) else { return false };
+        let is_early = matches!(self.marks[last].phase, OutagePhase::Started | OutagePhase::Promoted)
+            && at.since(self.marks[last].at) <= FLAP_TIME
+            && !snapshot.stopping.contains(&id);
+        if is_early {
+            self.marks.remove(last);
+        }
+        is_early
+    }
+
+    /// Removes the mark of a stop that has begun.
+    pub(super) fn take_stop_mark(&mut self, id: &ResourceId) -> Option<PhaseMark> {
         let last = self.marks.iter().rposition(|mark| mark.of == id.as_str() && mark.phase != OutagePhase::Failed)?;
         (self.marks[last].phase == OutagePhase::Stopped).then(|| self.marks.remove(last))
     }

@@ -22,12 +22,16 @@ pub(super) fn of_history(history: &History, session: &Session) -> Vec<OutageEntr
     let has_clients = |down: &&ServiceDowntime| {
         session.situation().find(&ResourceId::new(&down.service)).is_none_or(|found| found.root.has_clients())
     };
+    let of_services = history.incidents.iter().flat_map(|incident| &incident.downtimes).filter(has_clients);
+    let of_services: Vec<_> = of_services.filter(|down| !down.is_frozen()).map(ServiceDowntime::span).collect();
     let mut all = Vec::new();
     for incident in &history.incidents {
         let mut downtimes: Vec<_> = incident.downtimes.iter().filter(|down| !down.is_frozen()).collect();
         if downtimes.iter().any(has_clients) {
             downtimes.retain(has_clients);
         }
+        // A service that an earlier incident has taken down stands for its disk too.
+        downtimes.retain(|down| has_clients(down) || !of_services.iter().any(|span| span.overlaps(down.span())));
         if let [] | [_] = downtimes[..] {
             if !downtimes.iter().any(|down| down.is_measured()) {
                 all.push(Draft::of(incident, downtimes.first().copied(), &cluster).into_entry(history));
