@@ -54,6 +54,7 @@ async fn both_copies_stay_in_view_in_each_frame_of_an_action() {
                 let row = row_above_footer(&screen);
                 assert!(row.contains(if has_ended { past } else { progress }), "{screen}");
                 assert!(row.contains("(a: details)") && session.app.screen().overlays.is_empty(), "{screen}");
+                assert!(!row.contains(": wait ") && !row.contains(": check "), "progress is no order: {row}");
                 let copies = screen.split_once("3 Replication").map_or("", |(_, rest)| rest);
                 assert!(copies.contains("ha-node-1") && copies.contains("ha-node-2"), "{screen}");
                 // A status line would take its row from the panes.

@@ -313,7 +313,7 @@ async fn node_failure_during_move_ends_not_done_without_undo() {
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "resource move web ha-node-1", danger).await;
     let (text, _) = action_page(&session.app);
-    assert!(text.contains("▲ web down about "), "the first move was timed: {text}");
+    assert!(text.contains("▲ web would be down about "), "the first move was timed: {text}");
     session.press(&[Key::Tab, Key::Enter]);
     session.until("the first step", MINUTE, has_begun).await;
     session.demo.inject('k').unwrap();

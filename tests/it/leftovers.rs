@@ -200,7 +200,7 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
     for key in [Key::Char('q'), Key::Ctrl('c')] {
         let folder = Folder::new("leave");
         let mut session = restarting(&folder).await;
-        assert!(session.app.action_rows(120)[0].text().contains("wait until web is stopped"));
+        assert!(session.app.action_rows(120)[0].text().contains("waiting until web is stopped"));
         session.press(&[key]);
         assert!(!session.quit, "asked once more");
         let notice = session.app.screen().notice.clone().unwrap_or_default();

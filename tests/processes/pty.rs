@@ -108,7 +108,7 @@ fn action_is_finished_after_the_terminal_was_closed() {
     terminal.keys(":resource restart web\r");
     terminal.wait_for("Run it", 60);
     terminal.deliberate_keys("\t\r");
-    terminal.wait_for("): wait until web", 60);
+    terminal.wait_for("): waiting until web", 60);
     let stderr = after_closing(&terminal, &file);
     assert!(stderr.contains("restart web: done"), "{stderr}");
 }

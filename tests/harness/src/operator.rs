@@ -162,7 +162,7 @@ impl Operator {
         for _ in 0..10 {
             self.terminal.wait_for_stable_screen();
             let is_busy =
-                |screen: &str| ["preview running", "check for changes"].iter().any(|text| screen.contains(text));
+                |screen: &str| ["preview running", "checking for changes"].iter().any(|text| screen.contains(text));
             self.terminal.wait("the preview, or the first step", VERDICT_TIMEOUT * 2, |screen| !is_busy(screen));
             let screen = self.terminal.screen();
             if !screen.contains(&prompt) || expected != typed && screen.contains("wrong name") {

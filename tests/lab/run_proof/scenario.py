@@ -51,7 +51,7 @@ STEPS = {
     "standby": "in standby",
     "stop": "stop",
     "command": "run sh",
-    "start": "(start|reboot,|wait until Corosync)",
+    "start": "(start|reboot,|waiting until Corosync)",
     "online": "end standby",
     "soak": r"wait \d+ s",
 }

@@ -12,8 +12,10 @@ use crate::wire::Stamp;
 pub struct ExecutionProgress {
     /// The current step, counted from 0; the number of steps once all are done.
     pub step: usize,
-    /// The current activity, as an imperative phrase.
+    /// The current activity: `waiting until …`, or the step whose command runs, as the preview has it.
     pub description: String,
+    /// Whether the description is only the name of that step.
+    pub runs_command: bool,
     /// Its start time.
     pub since: Stamp,
     /// Its latest end.
@@ -51,12 +53,15 @@ impl Execution {
             ExecutionStage::Settling { since } => self.as_a_whole(self.settling(*since, now)),
             ExecutionStage::Calming { since } => self.calming(*since),
             ExecutionStage::Diagnosing { since, .. } => {
-                self.as_a_whole(Activity::new("query the cause", *since, *since + QUICK))
+                self.as_a_whole(Activity::new("querying the cause", *since, *since + QUICK))
             }
             ExecutionStage::Ended(verdict) => self.as_a_whole(Activity::new(verdict.outcome.word(), now, now)),
         };
         let Activity { description, since, until, cancel_leaves } = activity;
-        ExecutionProgress { step: self.step(), description, since, until, cancel_leaves }
+        let runs_command = matches!(self.stage, ExecutionStage::Steps)
+            && self.finishing().is_none()
+            && matches!(self.run.stages().nth(self.step()), Some(StepStage::Running { .. }));
+        ExecutionProgress { step: self.step(), description, runs_command, since, until, cancel_leaves }
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
@@ -85,19 +90,19 @@ impl Execution {
     fn settling(&self, since: Stamp, now: Stamp) -> Activity {
         let timeout = self.verifier.timeout(self.step());
         let activity = if let Some(busy) = self.idle.busy_since(now) {
-            Activity::new("wait until the cluster is idle", since, busy.max(since) + super::IDLE_LIMIT)
+            Activity::new("waiting until the cluster is idle", since, busy.max(since) + super::IDLE_LIMIT)
         } else if self.verifier.awaits_deferred() {
             let until = since + timeout + super::deferred::BEGIN_LIMIT;
-            Activity::new("wait for the changes that follow the resync", since, until)
+            Activity::new("waiting for the changes that follow the resync", since, until)
         } else {
-            Activity::new("check the result", since, since + timeout.max(SETTLE_TIMEOUT))
+            Activity::new("checking the result", since, since + timeout.max(SETTLE_TIMEOUT))
         };
         activity.cancel_leaves(format!("{STEPS_STAY}; the result is not checked"))
     }
 
     fn calming(&self, since: Stamp) -> Activity {
         let cause = self.run.failed.as_deref().unwrap_or("cancelled");
-        Activity::new(format!("{cause}; wait until the cluster is idle"), since, since + super::IDLE_LIMIT)
+        Activity::new(format!("{cause}; waiting until the cluster is idle"), since, since + super::IDLE_LIMIT)
             .cancel_leaves("the result is shown at once")
     }
 
@@ -109,7 +114,7 @@ impl Execution {
         let so_far = if self.has_begun() { STEPS_STAY } else { "nothing was changed" };
         match stage {
             StepStage::Asking { since, until, .. } => {
-                Activity::new("check for changes since the preview", *since, *until).cancel_leaves(so_far)
+                Activity::new("checking for changes since the preview", *since, *until).cancel_leaves(so_far)
             }
             // An undo cannot be cancelled.
             StepStage::Running { since, until, .. } if step.releases => {
@@ -120,19 +125,19 @@ impl Execution {
                 Activity::new(&step.description, *since, *until).cancel_leaves(result)
             }
             StepStage::Unsure { since, why, patience, .. } => {
-                Activity::new(format!("check whether it took effect: {why}"), *since, *since + *patience)
+                Activity::new(format!("checking whether it took effect: {why}"), *since, *since + *patience)
             }
             StepStage::Reaching { since, why, .. } if step.releases => {
-                Activity::new(format!("wait for a node to undo temporary changes: {why}"), *since, *since + LOST)
+                Activity::new(format!("waiting for a node to undo temporary changes: {why}"), *since, *since + LOST)
             }
             StepStage::Reaching { since, next, why } => {
-                Activity::new(format!("try again after a pause: {why}"), *since, *next).cancel_leaves(so_far)
+                Activity::new(format!("trying again after a pause: {why}"), *since, *next).cancel_leaves(so_far)
             }
             StepStage::Waiting { since } => {
                 let last_change = self.verifier.last_sync.map_or(*since, |synced| synced.max(*since));
                 let until = last_change + self.verifier.timeout(at);
                 match &step.wait {
-                    Some(wait) => Activity::new(format!("wait {}", wait.description), *since, until)
+                    Some(wait) => Activity::new(format!("waiting {}", wait.description), *since, until)
                         .cancel_leaves(&wait.cancel_leaves),
                     None => Activity::new("", *since, until),
                 }

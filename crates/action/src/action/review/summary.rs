@@ -142,7 +142,7 @@ impl Preview {
         let text = |root: &&Item| {
             let parts: Vec<_> = root.service_parts().into_iter().map(|part| part.id).collect();
             match last_downtime(&parts).filter(|_| moves) {
-                Some(downtime) => format!("{} down {}", root.id(), downtime.about()),
+                Some(downtime) => format!("{} would be down {}", root.id(), downtime.about()),
                 None if root.shape() == ServiceShape::Clone => {
                     format!("{} would be interrupted on all nodes", root.id())
                 }

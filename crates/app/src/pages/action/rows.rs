@@ -55,7 +55,7 @@ pub(crate) fn rows(session: &Session, current: &CurrentAction, key: Line, width:
     }
 }
 
-/// `↻ moving web to ha-node-2 (2 s): wait until web runs on ha-node-2`.
+/// `↻ moving web to ha-node-2 (2 s): waiting until web runs on ha-node-2`.
 fn progress(session: &Session, execution: &Execution, room: usize) -> Line {
     let shortener = Shortener::of(session.live());
     let time = format!(" ({})", format_seconds(session.now().since(execution.began()).as_secs()));
@@ -63,9 +63,12 @@ fn progress(session: &Session, execution: &Execution, room: usize) -> Line {
     let name = shortener.fit(&name, room.saturating_sub(time.len() + 2));
     let line = Line::of(Tone::Accent, format!("↻ {name}")).and(Tone::Dim, time);
 
+    let progress = execution.progress(session.now());
     let step = match execution.syncs(session.situation()).first() {
         Some(resync) => resync_text(resync),
-        None => execution.progress(session.now()).description,
+        // The name of a step would read as an order.
+        None if progress.runs_command => String::new(),
+        None => progress.description,
     };
     let room = room.saturating_sub(line.columns() + 2);
     if step.is_empty() || room < MIN_STEP_WIDTH { line } else { line.then(format!(": {}", shortener.fit(&step, room))) }
