@@ -41,21 +41,32 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
         },
     },
     KnownDefect {
-        description: "a new monitor that reaches only a joining node shows the services as stopped",
+        description: "a new monitor shows services as stopped for a moment, while a node joins",
         seed: 10553,
         explains: |complaint, play| {
-            let recent = before(complaint, play, 15);
             complaint.has_any(&["new monitor: too late or wrong: Places", "new monitor: too late or wrong: Down"])
-                && has_hung_login(recent)
+                && have_members_changed(before(complaint, play, 15))
+        },
+    },
+    KnownDefect {
+        description: "a node that is back is called unreachable for a moment, under the sudo rules or after a login has hung",
+        seed: 500_459,
+        explains: |complaint, play| {
+            let recent = before(complaint, play, 30);
+            complaint.has_any(&["has not held: Unreachable"])
+                && (play.setting.has_sudo_rules || has_hung_login(recent))
                 && have_members_changed(recent)
         },
     },
     KnownDefect {
-        description: "the monitor and status differ on the next failover after a login has hung",
+        description: "the monitor has not checked the next failover again for a while after a login has hung",
         seed: 20209,
-        explains: |complaint, play| {
-            complaint.has_any(&[" in the monitor, "]) && has_hung_login(before(complaint, play, 30))
-        },
+        explains: |complaint, play| complaint.lacks_only_a_yes() && has_hung_login(before(complaint, play, 30)),
+    },
+    KnownDefect {
+        description: "the range of an outage has the truth, but is wider than the time without data",
+        seed: 500_381,
+        explains: |complaint, _| complaint.has_any(&[" had no data"]),
     },
     KnownDefect {
         description: "an outage is missing or has a wrong length, if the only running node freezes and thaws",
@@ -94,7 +105,17 @@ fn have_members_changed(moments: &[Moment]) -> bool {
 
 impl Complaint {
     fn is_of_outage(&self) -> bool {
-        self.has_any(&[", and really [", ": no entry for ", " had no data"]) || self.text.starts_with("history: ")
+        self.has_any(&[", and really [", ": no entry for "]) || self.text.starts_with("history: ")
+    }
+
+    /// Whether the monitor says yes for fewer services than `status`, and for no other.
+    fn lacks_only_a_yes(&self) -> bool {
+        let Some((own, other)) =
+            self.text.split_once(" yes: ").and_then(|(_, sets)| sets.split_once(" in the monitor, "))
+        else {
+            return false;
+        };
+        own.split('"').skip(1).step_by(2).all(|service| other.contains(&format!("\"{service}\"")))
     }
 
     fn has_any(&self, parts: &[&str]) -> bool {
