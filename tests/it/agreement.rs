@@ -10,8 +10,11 @@ mod known_defects;
 mod mishaps;
 mod outages;
 mod play;
+mod recorded;
+mod recorded_truth;
 mod scenes;
 mod statements;
+mod stories;
 mod truth;
 
 use hatui_test_harness::random_cib::Rng;

@@ -45,7 +45,7 @@ pub use fence_agent::FenceCall;
 pub use platform::{FencePlatform, PluggedMachine, PowerAction};
 pub use policy::simulate;
 pub use scenario::Scenario;
-pub use truth::{NodeTruth, RingTruth, RoleTruth};
+pub use truth::{NodeTruth, RecordedService, RingTruth, RoleTruth};
 
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};
 use world::World;

@@ -22,7 +22,7 @@ pub struct Acknowledged {
 }
 
 /// The real state of a copy.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts for a test")]
 pub struct CopyTruth {
     /// The index of its node in the scenario.
