@@ -29,26 +29,26 @@ fn open(name: &str) -> impl BufRead + use<> {
 
 fn read_event(streams: &mut impl BufRead) -> Option<(Stamp, ClusterEvent)> {
     let line = streams.by_ref().lines().next()?.unwrap();
-    let words: Vec<_> = line.splitn(5, ' ').collect();
-    let (node, feed) = (NodeKey::new(words[1]), || Feed::named(words[3]).unwrap());
-    let event = match words[2] {
+    let fields: Vec<_> = line.splitn(5, ' ').collect();
+    let (node, feed) = (NodeKey::new(fields[1]), || Feed::named(fields[3]).unwrap());
+    let event = match fields[2] {
         "connecting" => ClusterEvent::Contact(node, Contact::Connecting),
         "connected" => ClusterEvent::Contact(node, Contact::Connected),
         "lost" => {
-            let trouble = connection_error(words[1], words[4]);
-            ClusterEvent::Contact(node, Contact::Lost { trouble, retry_at: stamp(words[3]) })
+            let trouble = connection_error(fields[1], fields[4]);
+            ClusterEvent::Contact(node, Contact::Lost { trouble, retry_at: stamp(fields[3]) })
         }
-        "started" => ClusterEvent::FeedStarted { node, feed: feed(), nonce: words[4].to_owned() },
+        "started" => ClusterEvent::FeedStarted { node, feed: feed(), nonce: fields[4].to_owned() },
         "ended" => ClusterEvent::FeedEnded { node, feed: feed(), exit: Exit::Lost },
         "output" => {
-            let mut bytes = vec![0; words[4].parse::<usize>().unwrap() + 1];
+            let mut bytes = vec![0; fields[4].parse::<usize>().unwrap() + 1];
             streams.read_exact(&mut bytes).unwrap();
             bytes.pop();
             ClusterEvent::FeedBytes { node, feed: feed(), bytes }
         }
         other => panic!("unknown event: {other}"),
     };
-    Some((stamp(words[0]), event))
+    Some((stamp(fields[0]), event))
 }
 
 /// Each resource has a copy on each node, and no other.

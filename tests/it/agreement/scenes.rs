@@ -174,7 +174,7 @@ async fn panes_show_no_present_role_on_a_fenced_node() {
     for _ in 0..8 {
         play.watch_ms(500).await;
         let screen = play.screen();
-        assert!(play.header().contains("PLANNED"), "{screen}");
+        assert!(play.header().contains("PLANNED") && !screen.contains("● runs on ha-node-1"), "{screen}");
         let rows = screen.split(['\n', '│', '┃']).map(|row| row.split_whitespace().collect::<Vec<_>>().join(" "));
         let present = ["store Promoted ha-node-1", "Started ha-node-1", "ha-node-1 Primary", "ha-node-1 online"];
         for row in rows.filter(|row| !row.contains("was ") && !row.contains(" on ha-node-1")) {

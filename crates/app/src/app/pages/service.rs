@@ -24,7 +24,7 @@ pub fn page(app: &App, service: &Item, width: usize) -> Page {
     };
     let mut page = PageBuilder::new(width);
 
-    page.put(place(&context, service));
+    page.put(place(app, &context, service));
     if let Some((node, takeover)) = service.only_node().zip(context.cluster.readiness().failovers.of_service(service)) {
         page.put(takeover_line(node, takeover));
     }
@@ -47,12 +47,15 @@ pub fn page(app: &App, service: &Item, width: usize) -> Page {
     Page { title: format!("service {}", service.id()), lines: page.into_lines(), ..Page::default() }
 }
 
-fn place(context: &PageContext<'_>, service: &Item) -> Line {
+fn place(app: &App, context: &PageContext<'_>, service: &Item) -> Line {
     if let Some(doubt) = service.primitives().find_map(|part| context.uncertainty(part)) {
         return Line::of(Tone::Warn, format!("? {doubt}"));
     }
 
     let nodes: std::collections::BTreeSet<_> = service.primitives().flat_map(|part| &part.on).collect();
+    if let Some(node) = nodes.iter().find(|node| app.is_lost(node)) {
+        return Line::of(Tone::Warn, format!("? last seen on {node}, which does not answer"));
+    }
     let lacking = service.primitives().find(|part| {
         part.has_failed() || part.role.is_moving() || (part.on.is_empty() && matches!(service, Item::Group(_)))
     });
