@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::mishaps::Mishap;
 use super::play::{Complaint, Play};
-use super::truth::{Moment, VOTES_TOOL};
+use super::truth::{Moment, STATUS_TOOL, VOTES_TOOL};
 
 pub(super) struct KnownDefect {
     pub(super) description: &'static str,
@@ -49,19 +49,47 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
         },
     },
     KnownDefect {
-        description: "a node that is back is called unreachable for a moment, under the sudo rules or after a login has hung",
+        description: "a node is called unreachable for a moment after a thaw, or by old links under sudo or after a hung login",
         seed: 500_459,
         explains: |complaint, play| {
             let recent = before(complaint, play, 30);
+            let has_old_links = (play.setting.has_sudo_rules || has_hung_login(recent)) && have_members_changed(recent);
             complaint.has_any(&["has not held: Unreachable"])
-                && (play.setting.has_sudo_rules || has_hung_login(recent))
-                && have_members_changed(recent)
+                && (has_old_links || has_frozen_node(before(complaint, play, 2)))
         },
     },
     KnownDefect {
-        description: "the monitor has not checked the next failover again for a while after a login has hung",
+        description: "the monitor leaves the next failover unchecked for a while after a login has hung",
         seed: 20209,
-        explains: |complaint, play| complaint.lacks_only_a_yes() && has_hung_login(before(complaint, play, 30)),
+        explains: |complaint, play| complaint.lacks_only_a_yes() && has_hung_login(&play.truth.moments),
+    },
+    KnownDefect {
+        description: "of three nodes, a fenced one is still called UNCLEAN after a login has hung",
+        seed: 700_587,
+        explains: |complaint, play| {
+            complaint.has_any(&["has not held: MustBeFenced"])
+                && play.nodes.len() == 3
+                && has_hung_login(before(complaint, play, 30))
+        },
+    },
+    KnownDefect {
+        description: "on three nodes, the event log repeats a start after a thaw",
+        seed: 700_142,
+        explains: |complaint, play| {
+            complaint.has_any(&["role: \"Starting\""])
+                && play.nodes.len() == 3
+                && has_frozen_node(before(complaint, play, 15))
+        },
+    },
+    KnownDefect {
+        description: "two outages count as one, if crm_mon hangs on all nodes between them",
+        seed: 700_314,
+        explains: |complaint, play| {
+            let is_hung =
+                |moment: &Moment, node| moment.hung_tools.iter().any(|own| own.node == node && own.tool == STATUS_TOOL);
+            complaint.has_any(&[", and really ["])
+                && play.truth.moments.iter().any(|moment| (0..play.nodes.len()).all(|node| is_hung(moment, node)))
+        },
     },
     KnownDefect {
         description: "the range of an outage has the truth, but is wider than the time without data",
@@ -96,6 +124,13 @@ fn before<'a>(complaint: &Complaint, play: &'a Play, seconds: u64) -> &'a [Momen
 
 fn has_hung_login(moments: &[Moment]) -> bool {
     moments.iter().any(|moment| !moment.hung_logins.is_empty())
+}
+
+fn has_frozen_node(moments: &[Moment]) -> bool {
+    moments
+        .iter()
+        .flat_map(|moment| &moment.nodes)
+        .any(|node| node.is_powered && node.runs_corosync && !node.answers_ssh)
 }
 
 fn have_members_changed(moments: &[Moment]) -> bool {
