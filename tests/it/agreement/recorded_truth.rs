@@ -62,7 +62,7 @@ const MEANINGS: [(&str, Effect); 12] = [
         }
     }),
     (r"Requesting peer fencing \(\w+\) targeting (\S+)", |now, _, target| {
-        _ = now.rings[0].unclean.insert(index(target[0]))
+        now.rings[0].unclean.insert(index(target[0]));
     }),
     (r"Operation 'reboot' targeting (\S+) by .*: OK", |now, _, target| {
         now.rings[0].unclean.remove(&index(target[0]));

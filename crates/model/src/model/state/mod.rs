@@ -358,7 +358,7 @@ fn with_newer_sections<'a>(source: &View, views: &'a BTreeMap<NodeKey, View>, no
     let dc = source.status()?.dc.name();
     let is_same_line = |view: &View| {
         view.status().is_some_and(|status| status.dc.name() == dc)
-            || cib_of(source).map(|version| version.epochs()) >= view.answers.sections
+            || cib_of(source).map(CibVersion::epochs) >= view.answers.sections
     };
     let newer = views.iter().filter(|(_, view)| {
         view.answers.sections > source.answers.sections
