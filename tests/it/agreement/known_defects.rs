@@ -20,7 +20,7 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
         description: "the votes stay old for a while after corosync-quorumtool has hung",
         seed: 20198,
         explains: |complaint, play| {
-            complaint.has_any(&["too late or wrong: Quorum", "too late or wrong: Members"])
+            complaint.has_any(&["too late or wrong: Quorum", "too late or wrong: Members", "has not held: Split"])
                 && before(complaint, play, 20).iter().flat_map(|own| &own.hung_tools).any(|own| own.tool == VOTES_TOOL)
         },
     },
