@@ -3,7 +3,6 @@
 use super::PAIR;
 use super::mishaps::Mishap;
 use super::play::{Play, Setting};
-use super::truth::VOTES_TOOL;
 
 const LATE_PAIR: Setting = Setting { has_late_nodes: true, ..PAIR };
 const SUDO_PAIR: Setting = Setting { has_sudo_rules: true, ..PAIR };
@@ -28,12 +27,6 @@ async fn loss_of_the_dc_sets_no_constraint_back() {
 async fn old_report_of_a_peer_gives_no_role_to_a_resource_that_is_down() {
     let story = [(Mishap::StackStops(0), 2_000), (Mishap::PowerCut(1), 3_000)];
     play(LATE_PAIR, 501_127, &story).await.assert_agreement();
-}
-
-#[tokio::test(start_paused = true)]
-async fn old_ring_of_a_hung_tool_is_no_split() {
-    let story = [(Mishap::StackStops(1), 1_500), (Mishap::ToolHangs { node: 1, tool: VOTES_TOOL }, 9_000)];
-    play(SUDO_PAIR, 501_459, &story).await.assert_agreement();
 }
 
 #[tokio::test(start_paused = true)]

@@ -58,6 +58,7 @@ fn each_delayed_finding_is_waited_for() {
             "quorum-disputed",
             "resource-down",
             "service-down",
+            "split-cluster",
             "tool-failed",
             "views-differ"
         ]

@@ -357,8 +357,10 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
 fn with_newer_sections<'a>(source: &View, views: &'a BTreeMap<NodeKey, View>, now: Stamp) -> Option<&'a NodeKey> {
     let dc = source.status()?.dc.name();
     let is_same_line = |view: &View| {
-        view.status().is_some_and(|status| status.dc.name() == dc)
-            || cib_of(source).map(CibVersion::epochs) >= view.answers.sections
+        // The other side of a split can reach the same epoch with other changes.
+        let is_known = cib_of(source).map(CibVersion::epochs) >= view.answers.sections;
+        (dc.is_some() && view.status().is_some_and(|status| status.dc.name() == dc))
+            || (is_known && view.is_past(Feed::Corosync))
     };
     let newer = views.iter().filter(|(_, view)| {
         view.answers.sections > source.answers.sections

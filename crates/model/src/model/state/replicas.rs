@@ -207,10 +207,11 @@ pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Repli
 /// Whether a node was lost or fenced, has not answered since, and is in no later membership of Corosync.
 fn is_lost(view: &View, views: &BTreeMap<NodeKey, View>, now: Stamp) -> bool {
     let Some(lost_at) = view.lost_since(Feed::Corosync) else { return false };
-    let id = view.quorum.as_ref().and_then(|own| own.value.local);
+    let Some(last) = view.quorum.as_ref().map(|own| &own.value) else { return true };
     let rings = views.values().filter(|other| other.is_fresh(Feed::Corosync, now)).flat_map(|other| &other.quorum);
-    let mut members = rings.filter(|ring| ring.since > lost_at).flat_map(|ring| &ring.value.members);
-    !members.any(|voter| Some(voter.id) == id)
+    let mut members =
+        rings.filter(|ring| ring.since > lost_at && ring.value.ring != last.ring).flat_map(|ring| &ring.value.members);
+    !members.any(|voter| Some(voter.id) == last.local)
 }
 
 /// The configuration of a resource on each node.
@@ -412,12 +413,8 @@ impl CopyPair {
         let verify = state.is_verify();
         // Each end updates its numbers every few seconds: the larger progress is the later one. While the bitmaps are
         // exchanged there is none.
-        // The source learns of the end a moment after the target, and its numbers can be those of the beginning.
-        let has_ended = !verify && self.reports().any(|(.., own)| own.replication == Some(Replication::Established));
         let moving = || {
-            let moves = |end_report: &&PeerVolume| {
-                !has_ended && end_report.replication.as_ref().is_some_and(Replication::is_moving)
-            };
+            let moves = |end_report: &&PeerVolume| end_report.replication.as_ref().is_some_and(Replication::is_moving);
             self.reports().map(|(.., end_report)| end_report).filter(moves)
         };
         let done = moving().filter_map(|end_report| end_report.done).max();
@@ -428,7 +425,7 @@ impl CopyPair {
         } else if state.is_congested() {
             (self.reports().filter_map(|(.., report)| report.out_of_sync_kib).max(), None)
         } else {
-            (out_of_sync.min().or(end_report.out_of_sync_kib.filter(|_| !has_ended)), None)
+            (out_of_sync.min().or(end_report.out_of_sync_kib), None)
         };
         // One end reports `peer`, and the other the reason.
         let mut held_back = end_report.resync_suspended.clone().unwrap_or_default();

@@ -44,7 +44,7 @@ send_document() {
 # The daemon prints the first of several changes at once, and the next ones up to 2 s later. So a query follows.
 forward_document() {
   # What was printed during the last step can be older than the result of its query.
-  if ! read_stream || [ "$pace" = header ] || [ -n "$has_queried" ]; then
+  if ! read_stream || [ "$pace" = header ] || [ -n "$has_queried" ] || ((now < status_at + 2)); then
     is_urgent=1
     return
   fi

@@ -128,14 +128,16 @@ impl<'a> RuleContext<'a> {
     pub(super) fn is_unreachable(&self, name: &NodeName) -> bool {
         let is_present = |row: &&NodeRow| row.member.is_some() && !row.state.is_gone();
         let Some(row) = self.state.node(name).filter(is_present) else { return false };
-        // A node that has just started has not tried its links yet.
+        // A node that has just started has not tried its links yet. If they have worked, their loss leaves this node unanswered.
         let is_starting =
             |peer: &NodeName| self.cluster.views().values().any(|view| view.name() == Some(peer) && view.is_starting());
-        let mut links = self.links_to(name).filter(|(peer, ..)| !is_starting(peer)).peekable();
+        let is_unanswered = self.cluster.is_unanswered(name, Feed::Corosync);
+        let has_evidence = is_unanswered || self.links_to(name).any(|(peer, ..)| !is_starting(peer));
+        let mut links = self.links_to(name).peekable();
         let all_down = links.peek().is_some() && links.all(|(.., state)| *state != LinkState::Connected);
         let is_live = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
         // A node that is only cut off from the others answers.
-        all_down && (!is_live || self.cluster.is_unanswered(name, Feed::Corosync))
+        all_down && has_evidence && (!is_live || is_unanswered)
     }
 
     /// The links to a node as the other nodes report them: reporting node, number, state.

@@ -12,7 +12,7 @@ use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, critical, raise, raise_after, warning};
 use crate::model::cluster::votes::QdeviceFault;
-use crate::model::reports::connection::Feed;
+use crate::model::reports::connection::{Feed, Freshness};
 use crate::model::reports::view::Stamped;
 use crate::model::state::Partition;
 use crate::model::tools::corosync::{QuorumStatus, Voter};
@@ -28,9 +28,7 @@ pub(super) const COPY_COROSYNC_FILES: &str = "copy the right corosync.conf and a
 /// A cluster split: nodes in different memberships.
 pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let rings: Vec<&Partition> = context.state.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
-    // Rings that share a member are reports of different moments.
-    let is_apart = |one: &&Partition| rings.iter().any(|other| one.members.is_disjoint(&other.members));
-    if rings.len() < 2 || !rings.iter().any(is_apart) {
+    if rings.len() < 2 {
         return Vec::new();
     }
     let sides: Vec<String> = rings.iter().map(|partition| describe_partition(context, partition)).collect();
@@ -84,7 +82,12 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let title = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
         finding = context.with_evidence(Feed::Corosync, finding, title);
     }
-    vec![raise(finding)]
+    // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
+    // a lost node counts until its data is old.
+    let overlap = rings.iter().enumerate().any(|(at, one)| {
+        rings.iter().skip(at + 1).any(|other| one.members.intersection(&other.members).next().is_some())
+    });
+    vec![if overlap { raise_after(finding, Freshness::SILENT.as_secs()) } else { raise(finding) }]
 }
 
 fn names_in<'a>(context: &'a RuleContext<'_>, partition: &'a Partition) -> Vec<&'a str> {

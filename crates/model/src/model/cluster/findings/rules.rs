@@ -60,7 +60,7 @@ rules! {
     LinkOnLoopback       "link-on-loopback"       Links    0     -        -     -        -     -        -      -        -        NoJoin    Own(links::on_loopback);
     CorosyncConfDiffers  "corosync-conf-differs"  Status   0     -        -     Return   -     -        -      -        -        Split     SETUP;
     RingAddressMissing   "ring-address-missing"   Status   0     -        -     Return   -     -        -      -        -        Split     SETUP;
-    SplitCluster         "split-cluster"          Quorum   0     -        -     -        -     Corosync -      Status   -        -         Own(quorum::partitioned);
+    SplitCluster         "split-cluster"          Quorum   case  -        -     -        -     Corosync -      Status   -        -         Own(quorum::partitioned);
     WaitsForAll          "waits-for-all"          Quorum   0     -        -     -        -     Corosync -      -        -        -         Own(quorum::no_quorum);
     NoQuorum             "no-quorum"              Quorum   0     -        -     -        -     Corosync -      -        -        -         With(Rule::WaitsForAll);
     Survived             "survived"               Status   0     -        -     -        -     -        -      -        -        -         Own(survival::survived);
