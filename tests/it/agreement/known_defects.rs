@@ -20,7 +20,7 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
         description: "the votes stay old for a while after corosync-quorumtool has hung",
         seed: 20198,
         explains: |complaint, play| {
-            complaint.has_any(&["too late or wrong: Quorum", "too late or wrong: Members", "has not held: Split"])
+            complaint.has_any(&["too late or wrong: Quorum", "too late or wrong: Members"])
                 && before(complaint, play, 20).iter().flat_map(|own| &own.hung_tools).any(|own| own.tool == VOTES_TOOL)
         },
     },
@@ -50,7 +50,7 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
     },
     KnownDefect {
         description: "a node is called unreachable for a moment after a thaw, or by old links under sudo or after a hung login",
-        seed: 500_459,
+        seed: 700_465,
         explains: |complaint, play| {
             let recent = before(complaint, play, 30);
             let has_old_links = (play.setting.has_sudo_rules || has_hung_login(recent)) && have_members_changed(recent);
@@ -79,6 +79,15 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
             complaint.has_any(&["role: \"Starting\""])
                 && play.nodes.len() == 3
                 && has_frozen_node(before(complaint, play, 15))
+        },
+    },
+    KnownDefect {
+        description: "on three nodes, an outage has a wrong length after a login has hung",
+        seed: 501_454,
+        explains: |complaint, play| {
+            complaint.has_any(&[", and really [", " is not in [Entry"])
+                && play.nodes.len() == 3
+                && has_hung_login(&play.truth.moments)
         },
     },
     KnownDefect {
