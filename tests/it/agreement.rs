@@ -66,6 +66,14 @@ async fn all_views_agree_in_random_plays() {
     assert!(failed.is_empty(), "{failed:?}");
 }
 
+/// A hung `corosync-quorumtool` is no split, a joining node stops no service, and a thawed node loses no peer.
+#[tokio::test(start_paused = true)]
+async fn old_and_incomplete_reports_raise_no_alarm() {
+    for seed in [501_459, 501_516, 500_459] {
+        random_play(seed).await.assert_agreement();
+    }
+}
+
 /// A defect that is mended must leave the list.
 #[tokio::test(start_paused = true)]
 async fn each_known_defect_shows_in_its_seed() {

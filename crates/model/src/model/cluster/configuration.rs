@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::model::cluster::reducer::Cluster;
+use crate::model::reports::connection::Feed;
 use crate::model::reports::view::{Stamped, View};
 use crate::model::tools::cib::{CibDocument, CibElement, CibReading, NodeAttributes};
 use crate::model::tools::fencing::fence_setup::is_nonzero;
@@ -68,9 +69,13 @@ impl Cluster {
         self.views().get_key_value(self.state().configuration_source.as_ref()?)
     }
 
-    /// A section of the configuration, from that node or else from any that has reported it.
+    /// A section of the configuration, from that node or else from the one that has reported last.
     fn section<'a, T>(&'a self, select: impl Fn(&'a View) -> Option<&'a T>) -> Option<&'a T> {
-        self.configuration_source().map(|(_, view)| view).into_iter().chain(self.views().values()).find_map(select)
+        let of_source = self.configuration_source().and_then(|(_, view)| select(view));
+        of_source.or_else(|| {
+            let reporters = self.views().values().filter(|view| select(view).is_some());
+            select(reporters.max_by_key(|view| view.last_answer(Feed::Pacemaker))?)
+        })
     }
 
     /// The location constraints; `None`: unknown.

@@ -360,7 +360,8 @@ impl Cluster {
             let is_emptied = self.first_status.is_some()
                 && next.is_blank()
                 && shown.is_none_or(|shown| !shown.operations.is_empty());
-            if is_collected || is_emptied {
+            let is_first_incomplete = shown.is_none() && !self.is_recorded && next.lacks_history_during_join();
+            if is_collected || is_emptied || is_first_incomplete {
                 view.hold_back(next, observation.at);
                 return;
             }

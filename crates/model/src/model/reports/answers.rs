@@ -49,6 +49,8 @@ pub(in crate::model) struct ToolAnswers {
     /// When a peer has last reported the whole node as lost, and when only its DRBD.
     lost_at: Option<Stamp>,
     drbd_lost_at: Option<Stamp>,
+    /// When it has last answered after a silence.
+    pub(super) resumed_at: Option<Stamp>,
 }
 
 impl View {
@@ -96,6 +98,11 @@ impl View {
     pub(in crate::model) fn lost_since(&self, feed: Feed) -> Option<Stamp> {
         let lost = if feed == Feed::Drbd { self.answers.drbd_lost_at } else { self.answers.lost_at }?;
         (self.last_update()? < lost).then_some(lost)
+    }
+
+    /// Whether it had just answered after a silence at this time. A node that thaws reports the timeouts of its own freeze.
+    pub(in crate::model) fn has_just_resumed(&self, at: Stamp) -> bool {
+        self.answers.resumed_at.is_some_and(|resumed| at.since(resumed) < Freshness::LATE)
     }
 
     /// Whether the data of a feed is from before a peer has reported the node as lost.

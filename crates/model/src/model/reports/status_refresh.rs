@@ -8,6 +8,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
+use crate::model::tools::pacemaker::member::NodeState;
 use crate::model::tools::pacemaker::resource::Role;
 use crate::model::tools::pacemaker::simulation::placements_of;
 use crate::model::tools::pacemaker::status::PacemakerStatus;
@@ -41,6 +42,16 @@ impl PacemakerStatus {
         self.operations.is_empty()
             && self.primitives().all(|part| part.on.is_empty())
             && self.primitives().any(crate::model::tools::pacemaker::resource::Primitive::is_enabled)
+    }
+
+    /// Whether this status may be incomplete, without an earlier one to compare it with: a node is joining, and a resource that
+    /// should run has no history.
+    pub(in crate::model) fn lacks_history_during_join(&self) -> bool {
+        if !self.members.iter().any(|member| member.state() == NodeState::Pending) {
+            return false;
+        }
+        let known: BTreeSet<&str> = self.operations.iter().map(|done| done.resource.without_instance()).collect();
+        self.primitives().any(|part| part.is_enabled() && !known.contains(part.id.without_instance()))
     }
 
     /// Whether the history has an operation of a resource on a node.

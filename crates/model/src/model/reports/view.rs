@@ -277,6 +277,9 @@ impl View {
 
     fn note_arrival(&mut self, seen: &Observed, at: Stamp) {
         if let Some(feed) = seen.feed() {
+            if self.last_update().is_some_and(|last| at.since(last) > Freshness::LATE) {
+                self.answers.resumed_at = Some(at);
+            }
             self.updated.insert(feed, at);
             if matches!(seen, Observed::Pacemaker(_) | Observed::Quorum(_)) {
                 self.last_state_at.insert(feed, at);

@@ -128,16 +128,20 @@ impl<'a> RuleContext<'a> {
     pub(super) fn is_unreachable(&self, name: &NodeName) -> bool {
         let is_present = |row: &&NodeRow| row.member.is_some() && !row.state.is_gone();
         let Some(row) = self.state.node(name).filter(is_present) else { return false };
-        // A node that has just started has not tried its links yet. If they have worked, their loss leaves this node unanswered.
-        let is_starting =
-            |peer: &NodeName| self.cluster.views().values().any(|view| view.name() == Some(peer) && view.is_starting());
-        let is_unanswered = self.cluster.is_unanswered(name, Feed::Corosync);
-        let has_evidence = is_unanswered || self.links_to(name).any(|(peer, ..)| !is_starting(peer));
         let mut links = self.links_to(name).peekable();
-        let all_down = links.peek().is_some() && links.all(|(.., state)| *state != LinkState::Connected);
-        let is_live = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
+        if links.peek().is_none() || links.any(|(.., state)| *state == LinkState::Connected) {
+            return false;
+        }
+        if self.cluster.is_unanswered(name, Feed::Corosync) {
+            return true;
+        }
+
         // A node that is only cut off from the others answers.
-        all_down && has_evidence && (!is_live || is_unanswered)
+        let is_live = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _));
+        let is_peer = |view: &&View| self.links_to(name).any(|(peer, ..)| view.name() == Some(peer));
+        let mut peers = self.cluster.views().values().filter(is_peer);
+        // A node that has just started has not tried its links yet.
+        !is_live && peers.any(|peer| !peer.is_starting() && !has_joined_since_links(name, peer))
     }
 
     /// The links to a node as the other nodes report them: reporting node, number, state.
@@ -263,4 +267,10 @@ pub(crate) fn on(nodes: &[impl AsRef<str>]) -> String {
 /// Whether any of these nodes is in maintenance mode.
 pub(super) fn in_maintenance(context: &RuleContext<'_>, on: &[NodeName]) -> bool {
     on.iter().any(|node| matches!(context.node_state(node), NodeState::Maintenance | NodeState::OfflineMaintenance))
+}
+
+/// Whether a peer has reported a ring with this node after its links, which are the past then.
+fn has_joined_since_links(node: &NodeName, peer: &View) -> bool {
+    let (Some(votes), Some(links)) = (&peer.quorum, &peer.links) else { return false };
+    votes.since > links.since && votes.value.members.iter().any(|voter| voter.name == *node)
 }

@@ -87,7 +87,15 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let overlap = rings.iter().enumerate().any(|(at, one)| {
         rings.iter().skip(at + 1).any(|other| one.members.intersection(&other.members).next().is_some())
     });
-    vec![if overlap { raise_after(finding, Freshness::SILENT.as_secs()) } else { raise(finding) }]
+    if !overlap {
+        return vec![raise(finding)];
+    }
+    // A ring whose tool is overdue may be the past already.
+    let mut views = rings.iter().flat_map(|ring| &ring.sources).filter_map(|key| context.cluster.views().get(key));
+    if views.any(|view| view.feed_freshness(Feed::Corosync, context.now) != Freshness::Live) {
+        return Vec::new();
+    }
+    vec![raise_after(finding, Freshness::SILENT.as_secs())]
 }
 
 fn names_in<'a>(context: &'a RuleContext<'_>, partition: &'a Partition) -> Vec<&'a str> {

@@ -131,9 +131,11 @@ impl Cluster {
         let known = core::mem::take(&mut self.loss_reports);
         self.loss_reports = self.present_loss_reports();
         for report in self.loss_reports.reports.difference(&known.reports) {
-            let Some(arrival) = self.views.get(&report.reporter).and_then(|view| report.sign.arrival(view)) else {
+            let Some(reporter) = self.views.get(&report.reporter) else { continue };
+            let Some(arrival) = report.sign.arrival(reporter) else { continue };
+            if report.sign.feed() == Feed::Corosync && reporter.has_just_resumed(arrival) {
                 continue;
-            };
+            }
             // The first data of two nodes arrives in any order, so it does not show which report is the later one.
             if !known.reporters.contains(&(report.reporter.clone(), report.sign.feed())) {
                 continue;
