@@ -135,3 +135,30 @@ tests:
             exp_annotations: {summary: 'bad: the next failover is not checked; hatui status says why'}
     promql_expr_test:
       - {expr: 'ALERTS{cluster="good"}', eval_time: 65m, exp_samples: []}
+  # Planned work silences its own findings, until its turn ends after 20 min.
+  - interval: 1m
+    input_series:
+      - series: 'hatui_planned_work{cluster="shop", kind="rolling", node="n2"}'
+        values: '1+0x20 stale'
+      - series: 'hatui_finding_planned{cluster="shop", id="node-offline", subject="n2"}'
+        values: '1+0x20 stale'
+      - series: 'hatui_finding_planned{cluster="shop", id="drbd-disconnected", subject="store n1-n2"}'
+        values: '1+0x20 stale'
+      - series: 'hatui_finding{cluster="shop", id="node-offline", subject="n2", ignored="false", severity="warning"}'
+        values: '1+0x25'
+      - series: 'hatui_finding{cluster="shop", id="drbd-disconnected", subject="store n1-n2", ignored="false", severity="warning"}'
+        values: '1+0x25'
+      - series: 'hatui_service_can_fail_over{cluster="shop", service="web", node="n1"}'
+        values: '0+0x25'
+      - series: 'hatui_last_downtime_timestamp_seconds{cluster="shop", service="web"}'
+        values: '0+0x25'
+      - series: 'hatui_last_downtime_planned{cluster="shop", service="web"}'
+        values: '1+0x25'
+    promql_expr_test:
+      - {expr: 'ALERTS', eval_time: 19m, exp_samples: []}
+    alert_rule_test:
+      - alertname: ClusterNodeLost
+        eval_time: 22m
+        exp_alerts:
+          - exp_labels: {cluster: 'shop', id: 'node-offline', subject: 'n2', ignored: 'false', severity: 'warning'}
+            exp_annotations: {summary: 'shop: n2 is lost or offline'}

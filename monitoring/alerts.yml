@@ -20,12 +20,12 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.service }} is down"
       - alert: ClusterNodeLost
-        expr: hatui_finding{id=~"node-unclean|node-offline", ignored="false"}
+        expr: hatui_finding{id=~"node-unclean|node-offline", ignored="false"} unless on (cluster, id, subject) hatui_finding_planned
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.subject }} is lost or offline"
       - alert: ClusterCannotFailOver
-        expr: hatui_service_can_fail_over == 0
+        expr: hatui_service_can_fail_over == 0 unless on (cluster) hatui_planned_work
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -37,19 +37,19 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: the next failover is not checked; hatui status says why"
       - alert: ClusterCritical
-        expr: hatui_finding{severity="critical", ignored="false", id!="blind"}
+        expr: hatui_finding{severity="critical", ignored="false", id!="blind"} unless on (cluster, id, subject) hatui_finding_planned
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.id }} ({{ $labels.subject }})"
       - alert: ClusterDegraded
-        expr: hatui_finding{severity="warning", ignored="false", id!~"node-offline|no-failover"}
+        expr: hatui_finding{severity="warning", ignored="false", id!~"node-offline|no-failover"} unless on (cluster, id, subject) hatui_finding_planned
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.id }} ({{ $labels.subject }})"
       - alert: ClusterHadDowntime
-        expr: time() - hatui_last_downtime_timestamp_seconds < 3600
+        expr: time() - hatui_last_downtime_timestamp_seconds < 3600 unless on (cluster, service) hatui_last_downtime_planned == 1
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.service }} was down in the last hour"

@@ -89,7 +89,7 @@ async fn pause_to_read(session: &mut Session) {
     session.until("the end of a look", Duration::from_secs(5), |app| app.session.now() >= end).await;
 }
 
-async fn cause(session: &mut Session, key: char) {
+pub(crate) async fn cause(session: &mut Session, key: char) {
     let question = ask(session, key).await;
     assert!(question.contains("y do it"), "{question}");
     session.press(&[Key::Char('y')]);

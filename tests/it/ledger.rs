@@ -146,7 +146,7 @@ async fn metrics_name_a_service_by_its_group() {
     read_history(&mut session).await;
     let metrics = report::metrics::text(&session.app.session, "test");
     let samples: Vec<_> = metrics.lines().filter(|line| line.starts_with("hatui_last_downtime")).collect();
-    assert!(samples.len() == 3 && samples.iter().all(|line| line.contains(r#"service="web""#)), "{samples:?}");
+    assert!(samples.len() == 4 && samples.iter().all(|line| line.contains(r#"service="web""#)), "{samples:?}");
 }
 
 #[tokio::test(start_paused = true)]

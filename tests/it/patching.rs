@@ -31,7 +31,7 @@ pub(crate) fn page(app: &App) -> String {
     lines.map(|line| line.text()).collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-async fn until_shown(session: &mut Session, wanted: &str) -> String {
+pub(crate) async fn until_shown(session: &mut Session, wanted: &str) -> String {
     let has_ended = |text: &str| ENDS.iter().any(|end| text.contains(end));
     session.until(wanted, LIMIT, |app| page(app).contains(wanted) || has_ended(&page(app))).await;
     let text = page(&session.app);
@@ -46,7 +46,7 @@ pub(crate) fn order(session: &mut Session, rest: &str) {
 }
 
 /// Confirms an order, and returns its preview.
-async fn begin(session: &mut Session, rest: &str) -> String {
+pub(crate) async fn begin(session: &mut Session, rest: &str) -> String {
     order(session, rest);
     let preview = until_shown(session, "confirms all steps").await;
     session.pass(Duration::from_secs(2)).await;

@@ -159,6 +159,7 @@ async fn estimate_uses_only_completed_actions_of_this_cluster() {
         down: None,
         service: None,
         still_down: false,
+        planned: false,
         outcome: None,
         phases: Vec::new(),
     };

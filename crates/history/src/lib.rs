@@ -15,6 +15,7 @@
 //! - **A missing record makes a figure vaguer.** `holes.rs` finds the holes in logs, `uptime/signs.rs` ends a downtime
 //!   at any sign that the service ran, and `blind_spots.rs` widens or withdraws each figure that an unrecorded
 //!   operation could change. `ledger_entries.rs` prefers the stopwatch, and `totals.rs` adds up.
+//! - **Planned work is read from the mark of its run** (`planned.rs`).
 //! - **Repeats are folded** (`repeats.rs`), after each has got its figure.
 //! - **`replication`** says when the redundancy was back, and whether writes were frozen.
 //! - **A wording is one row** in `parsers/src/history/meaning`; the filter on the nodes is made from the same rows.
@@ -63,6 +64,7 @@ mod occurrence;
 mod older_tools;
 mod open;
 mod period;
+mod planned;
 mod presence;
 mod quotations;
 mod recorded_time;
@@ -96,6 +98,7 @@ pub use intake::{
 pub use ledger_entries::MeasuredDowntime;
 pub use older_tools::CibVersions;
 pub use period::{Period, moment};
+pub use planned::IncidentRun;
 pub use presence::{AwayReason, TimeAway};
 pub use recorded_time::TimeShift;
 pub use records::{Records, SavedCib};
@@ -162,6 +165,7 @@ impl History {
             timeline.services.push((Stamp::from_secs(0), uptime::PastService::all_logged(&timeline)));
         }
         let mut incidents = incidents::find(&timeline);
+        timeline.turns.assign(&mut incidents);
         open::mark_repairs(&mut incidents, &timeline.occurrences);
         let recorded = recorded_span(&timeline, &incidents);
         let since = period.since.unwrap_or(recorded.from.min(period.until.unwrap_or(recorded.from)));

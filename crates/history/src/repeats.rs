@@ -22,7 +22,7 @@ pub(super) fn join_series(incidents: Vec<Incident>, timeline: &Timeline, period:
         let terms: Vec<_> = terms.filter(|term| !timeline.members.contains(&NodeName::new(term))).collect();
         let span = TimeSpan { from: incident.began, to: incident.ended() };
         let subject = incident.cause.subject.clone().filter(|_| period.overlaps(span));
-        let all = by_cause.entry((subject.clone(), shape("", &terms.join(" ")))).or_default();
+        let all = by_cause.entry((subject.clone(), incident.is_planned(), shape("", &terms.join(" ")))).or_default();
         let is_recent = |last: &Incident| subject.is_some() && span.from.since(last.ended()) <= ONE_SERIES;
         match all.last_mut().filter(|series| series.last().is_some_and(is_recent)) {
             Some(series) => series.push(incident),

@@ -35,6 +35,15 @@ impl Occurrence {
 
 impl FirstCause {
     pub fn text(&self) -> String {
+        let text = self.recorded_text();
+        match self.run.as_ref().map(|run| (run.name(), &run.deviation)) {
+            None => text,
+            Some((run, None)) => format!("{run}: {text}"),
+            Some((run, Some(deviation))) => format!("{text}; unplanned in a {run}: {deviation}"),
+        }
+    }
+
+    fn recorded_text(&self) -> String {
         let clauses = &self.clauses;
         let mut text = match clauses.asked_to_stop.len() {
             0 => self.statement.to_string(),

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::occurrence::{CallTask, RecordName};
-use super::{FoldedWarning, ServiceDowntime};
+use super::{FoldedWarning, IncidentRun, ServiceDowntime};
 use crate::model::tools::pacemaker::quotations::{AgentSubject, LoggedLine};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
@@ -50,6 +50,8 @@ pub struct FirstCause {
     pub evidence: Option<Text>,
     /// What the agents wrote in the operations that failed or were interrupted.
     pub quotes: Vec<PastQuote>,
+    /// `None`: no drill or rolling run had a turn then.
+    pub run: Option<IncidentRun>,
 }
 
 #[derive(Debug, Clone)]
@@ -182,6 +184,7 @@ impl FirstCause {
             certainty: CauseCertainty::Certain,
             evidence: None,
             quotes: Vec::new(),
+            run: None,
         }
     }
 }

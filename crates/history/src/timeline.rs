@@ -13,6 +13,7 @@ use super::holes::LogHoles;
 use super::inputs::InputReader;
 use super::maintenance::MaintenanceScope;
 use super::occurrence::{CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
+use super::planned::PastTurns;
 use super::quotations::PastRuns;
 use super::runs::SchedulerRuns;
 use super::uptime::PastService;
@@ -80,6 +81,7 @@ pub(super) struct Timeline {
     pub(super) fence_devices: BTreeSet<Text>,
     /// What was in maintenance from a time on.
     pub(super) maintenance: BTreeMap<Stamp, MaintenanceScope>,
+    pub(super) turns: PastTurns,
 }
 
 impl Timeline {
@@ -191,6 +193,7 @@ impl Timeline {
         self.services = reader.services;
         self.cluster = reader.cluster;
         self.maintenance = reader.maintenance;
+        self.turns = reader.turns;
         self.changes = reader.changes;
         self.stopped_at_first = reader.stopped_at_first;
         // An input can show a start long after the log.

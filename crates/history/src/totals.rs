@@ -41,6 +41,8 @@ pub struct ServiceTotal {
     pub unknown_outages: usize,
     pub down: Duration,
     pub frozen: Duration,
+    /// The part of both that belongs to planned incidents.
+    pub planned: Duration,
     /// The percentage of the time with a known state in which it ran and could write; `None`: that time is too short,
     /// or an outage has an unknown length.
     pub availability: Option<f64>,
@@ -147,12 +149,17 @@ impl History {
                 *before_period.entry(&downtime.service).or_default() += period.from.since(span.from);
             }
         }
+        let mut planned: BTreeMap<&Text, Vec<&ServiceDowntime>> = BTreeMap::new();
+        for downtime in self.incidents.iter().filter(|own| own.is_planned()).flat_map(|own| &own.downtimes) {
+            planned.entry(&downtime.service).or_default().push(downtime);
+        }
         let totals = downtimes.into_iter().map(|(service, downtimes)| {
             let claims = claims(lives.get(service), &downtimes, &self.coverage.missing, period);
             let counted = downtimes.iter().filter(|down| down.interruption != Interruption::FrozenUntilDown);
             let outages: Vec<_> = counted.filter(|down| down.span().overlaps(period)).copied().collect();
             let earlier = before_period.get(service).copied().unwrap_or_default();
-            ServiceTotal::of(service, &outages, lane(&claims, period), earlier)
+            let planned = planned.get(service).map_or_default(|own| interrupted_time(own, period));
+            ServiceTotal { planned, ..ServiceTotal::of(service, &outages, lane(&claims, period), earlier) }
         });
         self.services = totals.collect();
     }
@@ -209,7 +216,18 @@ fn time_in(lane: &[LaneSpan], state: LaneState) -> Duration {
     lane.iter().filter(|part| part.state == state).map(|part| part.span.length()).sum()
 }
 
+/// For how long a service was down or frozen by these downtimes, which can overlap.
+fn interrupted_time(downtimes: &[&ServiceDowntime], period: TimeSpan) -> Duration {
+    let lane = lane(&claims(None, downtimes, &[], period), period);
+    time_in(&lane, LaneState::Down) + time_in(&lane, LaneState::Frozen)
+}
+
 impl ServiceTotal {
+    /// The time in which it was down or frozen, without the planned part.
+    pub fn unplanned(&self) -> Duration {
+        (self.down + self.frozen).saturating_sub(self.planned)
+    }
+
     /// `earlier`: the downtime before the first record of an incident, as far as it lies before the period.
     fn of(service: &Text, outages: &[&ServiceDowntime], lane: Vec<LaneSpan>, earlier: Duration) -> Self {
         let down = earlier + time_in(&lane, LaneState::Down);
@@ -223,6 +241,7 @@ impl ServiceTotal {
             unknown_outages,
             down,
             frozen,
+            planned: Duration::ZERO,
             availability: percent_without(down + frozen, known).filter(|_| is_telling),
             lane,
         }
@@ -246,7 +265,14 @@ impl ServiceTotal {
             0 => "; records too short for a percentage".to_owned(),
             unknown => format!(", {} of unknown length", count(unknown, "outage")),
         };
-        parts.join(", ") + &remark
+        let shares = match (self.planned.is_zero(), self.unplanned().is_zero()) {
+            (true, _) => String::new(),
+            (false, true) => " (all planned)".to_owned(),
+            (false, false) => {
+                format!(" (planned {}, unplanned {})", length_text(self.planned), length_text(self.unplanned()))
+            }
+        };
+        parts.join(", ") + &shares + &remark
     }
 
     /// `99.982 %`. Only figures close to 100 need all their digits.

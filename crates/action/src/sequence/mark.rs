@@ -7,7 +7,7 @@ use core::time::Duration;
 
 use super::surprise::Surprise;
 use crate::model::tools::cib::CibXml;
-use crate::model::tools::run_mark::{RUN_MARK, RunMark};
+use crate::model::tools::run_mark::{RUN_MARK, RunMark, RunTurn};
 use crate::model::{NodeName, Text, fix, shell};
 use crate::situation::Situation;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
@@ -142,9 +142,24 @@ impl MarkKeeper {
         self.own != OwnMark::Absent || self.running.is_some() || self.replaces.is_some()
     }
 
-    /// Gets the mark to name these nodes.
-    pub(crate) fn claim(&mut self, nodes: &[NodeName], situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
-        self.keep(Some(&RunMark { nodes: nodes.to_vec(), ..self.template.clone() }), situation)
+    /// Gets the mark to name these nodes. Other nodes than before, or other expectations, begin this turn.
+    pub(crate) fn claim(
+        &mut self,
+        nodes: &[NodeName],
+        turn: RunTurn,
+        situation: Situation<'_>,
+    ) -> Result<MarkProgress, Surprise> {
+        let goes_on = self.template.turn.is_some_and(|own| own == RunTurn { began: own.began, ..turn });
+        if self.template.nodes != nodes || !goes_on {
+            self.template.nodes = nodes.to_vec();
+            self.template.turn = (!nodes.is_empty()).then_some(turn);
+        }
+        self.keep(Some(&self.template.clone()), situation)
+    }
+
+    /// Lets the next claim begin a turn, even on the same nodes.
+    pub(crate) fn close_turn(&mut self) {
+        self.template.nodes.clear();
     }
 
     /// Gets a mark that this keeper has set to say that the run has stopped at these nodes.

@@ -13,10 +13,12 @@ use super::SavedCib;
 use super::changes::{ConfigurationNews, HIDDEN_CHANGE, InputChange};
 use super::maintenance::MaintenanceScope;
 use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, RecordName};
+use super::planned::PastTurns;
 use super::runs::{InputComparison, SchedulerRuns};
 use super::uptime::PastService;
 use crate::model::cluster::open_incident::PastChange;
 use crate::model::tools::cib::{CibChange, CibDocument, CibElement, changes, parse_bool};
+use crate::model::tools::run_mark::{RUN_MARK, RunMark};
 use crate::model::{NodeName, Text};
 use crate::wire::{Stamp, Stepwise};
 
@@ -31,6 +33,7 @@ pub(super) struct InputReader {
     pub(super) unsaved_change: Option<String>,
     /// What was in maintenance from a time on.
     pub(super) maintenance: BTreeMap<Stamp, MaintenanceScope>,
+    pub(super) turns: PastTurns,
     /// The nodes that were stopped when an input first had them, with the time of that input.
     pub(super) stopped_at_first: BTreeMap<NodeName, Stamp>,
     previous: Option<ReadInput>,
@@ -166,6 +169,7 @@ impl InputReader {
     fn note_configuration(&mut self, configuration: CibElement<'_>, since: Stamp) {
         self.cluster = configuration.option("cluster-name").map(Text::new);
         self.maintenance.insert(since, MaintenanceScope::of(configuration));
+        self.turns.note(configuration.option(RUN_MARK).map(RunMark::parse), since);
         let services = PastService::all_in(configuration);
         if self.services.last().is_none_or(|(_, last)| *last != services) {
             self.services.push((since, services));

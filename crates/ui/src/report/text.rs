@@ -96,12 +96,20 @@ pub(super) fn head(context: &PageContext<'_>, title: Option<&str>, options: &Tex
     source(context, options, page);
 }
 
+/// The drill or rolling run that explains the rest.
+pub(super) fn run_line(context: &PageContext<'_>, page: &mut PageBuilder) {
+    let Some(mark) = context.cluster.run_mark() else { return };
+    let label = if context.cluster.planned_turn().is_some() { "PLANNED WORK:" } else { "RUN:" };
+    page.put(Line::of(Tone::Title, label).then(format!(" {}", context.cluster.describe_run(&mark, context.now))));
+}
+
 pub(super) fn first_line(
     context: &PageContext<'_>,
     title: Option<&str>,
     options: &TextOptions,
     page: &mut PageBuilder,
 ) {
+    run_line(context, page);
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");

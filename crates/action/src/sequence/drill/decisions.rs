@@ -81,8 +81,8 @@ impl DrillInProgress<'_> {
 
     /// Causes the fault that is due, once the mark names its nodes and nothing has changed meanwhile.
     pub(super) fn begin_due(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
-        let nodes = self.drill.due.as_ref()?.nodes();
-        let marked = match self.drill.mark.claim(&nodes, situation) {
+        let due = self.drill.due.as_ref()?;
+        let marked = match self.drill.mark.claim(&due.nodes(), due.turn(situation.now), situation) {
             Ok(MarkProgress::Waiting) => return None,
             Ok(MarkProgress::Send(order)) => return Some(DrillOrder::Mark(order)),
             Ok(MarkProgress::Done) => Ok(()),
@@ -121,6 +121,7 @@ impl DrillInProgress<'_> {
         };
         self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
         self.drill.whole = None;
+        self.drill.mark.close_turn();
         self.drill.turns.retain(|node| plan.fault != DrillFault::Shutdown || *node != plan.target);
         self.drill.course.begin(clearance, watched, plan.description.clone(), plan.loss(), situation.now);
         Some(DrillOrder::Cause(Box::new(plan)))

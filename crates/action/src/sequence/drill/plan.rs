@@ -17,6 +17,7 @@ use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{Answer, Question, ResourceOutcome, Votes};
 use crate::model::claim::Verdict;
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
+use crate::model::tools::run_mark::RunTurn;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::observe::setup::plugs::shows_shutdown;
 use crate::sequence::surprise::Surprise;
@@ -94,6 +95,16 @@ impl FaultPlan {
     /// The nodes that the mark of the drill names.
     pub(super) fn nodes(&self) -> Vec<NodeName> {
         if self.victims.is_empty() { vec![self.target.clone()] } else { self.victims.clone() }
+    }
+
+    /// What the mark of the drill announces for it.
+    pub(super) fn turn(&self, now: crate::wire::Stamp) -> RunTurn {
+        RunTurn {
+            has_fencing: !self.victims.is_empty() && self.fault != DrillFault::Shutdown,
+            has_failure: self.killed.is_some() || !self.crashed.is_empty(),
+            has_cut: self.has_cut(),
+            ..RunTurn::new(now)
+        }
     }
 
     pub(super) fn loss(&self) -> ExpectedLoss {

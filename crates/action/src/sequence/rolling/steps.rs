@@ -13,6 +13,7 @@ use crate::forecast::returns::AnnouncedInterruption;
 use crate::forecast::whatif::Question;
 use crate::model::claim::ClaimWord;
 use crate::model::claim::Verdict;
+use crate::model::tools::run_mark::RunTurn;
 use crate::model::units::{joined, span};
 use crate::model::{Fix, NodeName, NodeState, fix, own, shell, states};
 use crate::sequence::downtimes;
@@ -196,7 +197,7 @@ impl Patching {
         if self.is_rescue() {
             return Ok(true);
         }
-        let progress = self.mark.claim(nodes, situation)?;
+        let progress = self.mark.claim(nodes, RunTurn::new(situation.now), situation)?;
         Ok(self.is_marked(progress))
     }
 

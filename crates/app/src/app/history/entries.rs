@@ -73,6 +73,7 @@ impl Draft {
             down: down.and_then(ServiceDowntime::of_records),
             service: down.map(|down| down.service.to_string()),
             still_down: false,
+            planned: incident.is_planned(),
             outcome: None,
             phases: incident.phase_times(),
         };

@@ -59,6 +59,9 @@ pub struct DurationRecord {
     /// Whether a service was still down at the end: its downtime was longer than measured.
     #[serde(default, skip_serializing_if = "core::ops::Not::not", alias = "still_away")]
     pub still_down: bool,
+    /// Whether it began in a turn of a drill or a rolling run that went as planned.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub planned: bool,
     /// The outcome of the action; `None`: not by an action, or unknown.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "any_outcome")]
     pub outcome: Option<String>,
@@ -162,6 +165,7 @@ impl DurationRecord {
             down: longest.map(|(_, downtime)| downtime),
             service: longest.map(|(id, _)| id.to_string()),
             still_down: outage.is_down(),
+            planned: false,
             outcome: None,
             phases: outage.stored_phases(back.map(|back| back.latest)),
         }

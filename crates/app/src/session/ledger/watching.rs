@@ -66,6 +66,7 @@ impl OutageLedger {
     /// An entry for this record, with all that the ledger knows better or in addition. `None`: the history has replaced it.
     fn merged(&self, mut record: DurationRecord, timeline: Stamp, situation: Situation<'_>) -> Option<OutageEntry> {
         let earlier = self.position_of(&record).map(|position| &self.entries[position]);
+        record.planned = situation.cluster.is_planned_outage(Stamp::from_micros(record.at));
         if let Some(earlier) = earlier.filter(|earlier| earlier.source == EntrySource::Stopwatch) {
             record.kind.clone_from(&earlier.record.kind);
             record.outcome = record.outcome.or_else(|| earlier.record.outcome.clone());

@@ -21,6 +21,7 @@ pub mod open_incident;
 mod outlook;
 pub mod own_host;
 mod planned_stop;
+mod planned_work;
 pub mod quotations;
 pub(crate) mod readiness;
 pub(crate) mod reducer;

@@ -22,6 +22,7 @@ use crate::model::cluster::failure_details::FailureDetails;
 use crate::model::cluster::fencing::reset::{SurvivedFencing, SurvivedFencings};
 use crate::model::cluster::findings;
 use crate::model::cluster::own_host::OwnHost;
+use crate::model::cluster::planned_work::PlannedWork;
 use crate::model::cluster::readiness::Readiness;
 use crate::model::cluster::tables::ClusterTables;
 use crate::model::reports::cluster_identity::cluster_name;
@@ -110,6 +111,7 @@ pub struct Cluster {
     survived_fencings: SurvivedFencings,
     ignored: Vec<FindingPattern>,
     planned_stop: Option<PlannedStop>,
+    planned_work: PlannedWork,
     /// The services that are down only for a moment, as far as is known yet.
     moving: Vec<ResourceId>,
     audience: Audience,
@@ -342,6 +344,10 @@ impl Cluster {
         self.planned_stop.as_ref()
     }
 
+    pub(super) fn planned_work(&self) -> &PlannedWork {
+        &self.planned_work
+    }
+
     /// Adds an observation. The cluster state changes with the next [`refresh`](Self::refresh).
     pub fn observe(&mut self, observation: &Observation) {
         let view = self
@@ -428,9 +434,19 @@ impl Cluster {
         self.due = settled.due;
         self.address_findings();
         self.outline = FindingOutline::of(self, now);
+        self.mark_planned_findings(now);
         self.moving = self.find_moving_services(now);
         if self.newest_trouble().is_none() && !self.is_settling() {
             self.past = None;
+        }
+    }
+
+    fn mark_planned_findings(&mut self, now: Stamp) {
+        let mut work = core::mem::take(&mut self.planned_work);
+        work.update(self, now);
+        self.planned_work = work;
+        for position in findings::planned_findings(self, now) {
+            self.findings[position].is_planned = true;
         }
     }
 

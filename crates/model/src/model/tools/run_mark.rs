@@ -1,8 +1,10 @@
 //! The mark of a drill or a rolling run: a cluster option that every workstation sees, and that never expires.
 //!
-//! Its value is `version=1 kind=rolling id=… by=root@desk since=1767621600 nodes=ha-node-2 state=running`. It can gain keys.
+//! Its value is `version=1 kind=rolling id=… by=root@desk since=1767621600 nodes=ha-node-2 state=running turn=1767621660`. A drill
+//! adds `expects=fencing,failure,cut`, or some of these. It can gain keys.
 
 use core::fmt;
+use core::time::Duration;
 
 use crate::model::values::fixes::{Fix, fix, own, shell};
 use crate::model::values::ids::NodeName;
@@ -14,7 +16,16 @@ use crate::wire::Stamp;
 /// The name of the option, and the id of the set that has nothing else.
 pub const RUN_MARK: &str = "hatui-run";
 
+/// For so long at most, the work of one turn counts as planned.
+pub const TURN_LIMIT: Duration = Duration::from_mins(30);
+
+/// From this length on, a service stays down, and its turn is no longer planned. The alert rule for a service waits as long.
+pub const LONGEST_PAUSE: Duration = Duration::from_mins(1);
+
 const VERSION: &str = "1";
+const FENCING: &str = "fencing";
+const FAILURE: &str = "failure";
+const CUT: &str = "cut";
 
 states! {
     /// What runs.
@@ -23,6 +34,35 @@ states! {
         Drill = "drill",
         /// `hatui cluster rolling`.
         Rolling = "rolling",
+    }
+}
+
+impl RunKind {
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::Drill => "drill",
+            Self::Rolling => "rolling run",
+        }
+    }
+}
+
+/// The work on one node of a rolling run, or one fault of a drill.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RunTurn {
+    /// By the clock of the run's workstation, in whole seconds.
+    pub began: Stamp,
+    /// Whether the nodes of the mark are meant to be fenced.
+    pub has_fencing: bool,
+    /// Whether an operation is meant to fail.
+    pub has_failure: bool,
+    /// Whether links of Corosync are meant to be down.
+    pub has_cut: bool,
+}
+
+impl RunTurn {
+    /// A turn in which nothing is meant to fail.
+    pub fn new(began: Stamp) -> Self {
+        Self { began: Stamp::from_secs(began.secs()), has_fencing: false, has_failure: false, has_cut: false }
     }
 }
 
@@ -38,36 +78,43 @@ pub struct RunMark {
     pub nodes: Vec<NodeName>,
     /// Whether its hatui has stopped it. A killed one cannot say so.
     pub has_stopped: bool,
+    /// `None`: none has begun, or the mark does not say.
+    pub turn: Option<RunTurn>,
 }
 
 impl RunMark {
     pub fn new(kind: RunKind, id: &str, by: &str, since: Stamp) -> Self {
         let (id, by) = (Text::new(id), Text::new(&by.replace(char::is_whitespace, "_")));
-        Self { kind: Some(kind), id, by, since: Stamp::from_secs(since.secs()), nodes: Vec::new(), has_stopped: false }
+        let since = Stamp::from_secs(since.secs());
+        Self { kind: Some(kind), id, by, since, nodes: Vec::new(), has_stopped: false, turn: None }
     }
 
-    pub(crate) fn parse(value: &str) -> Self {
+    pub fn parse(value: &str) -> Self {
         let get = |key: &str| value.split(' ').find_map(|field| field.strip_prefix(key)?.strip_prefix('='));
         // The id becomes part of an XPath.
         let is_plain = |id: &&str| !id.is_empty() && id.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
         let id = get("id").filter(is_plain);
         let nodes = get("nodes").unwrap_or_default().split(',').filter(|node| !node.is_empty());
+        let time = |key: &str| Some(Stamp::from_secs(get(key)?.parse::<u32>().ok()?.into()));
+        let expects = |word: &str| get("expects").unwrap_or_default().split(',').any(|own| own == word);
         Self {
             kind: get("kind").filter(|_| get("version") == Some(VERSION) && id.is_some()).and_then(RunKind::named),
             id: Text::new(id.unwrap_or_default()),
             by: Text::new(get("by").unwrap_or("unknown")),
-            since: Stamp::from_secs(get("since").and_then(|secs| secs.parse::<u32>().ok()).unwrap_or(0).into()),
+            since: time("since").unwrap_or(Stamp::from_secs(0)),
             nodes: nodes.map(NodeName::new).collect(),
             has_stopped: get("state") == Some("stopped"),
+            turn: time("turn").map(|began| RunTurn {
+                began,
+                has_fencing: expects(FENCING),
+                has_failure: expects(FAILURE),
+                has_cut: expects(CUT),
+            }),
         }
     }
 
     pub(crate) fn noun(&self) -> &'static str {
-        match self.kind {
-            Some(RunKind::Drill) => "drill",
-            Some(RunKind::Rolling) => "rolling run",
-            None => "run of another hatui version",
-        }
+        self.kind.map_or("run of another hatui version", RunKind::noun)
     }
 
     /// How to go on without the hatui that has set it.
@@ -90,10 +137,16 @@ impl RunMark {
 impl fmt::Display for RunMark {
     /// The value of the option.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { kind, id, by, since, nodes, has_stopped } = self;
+        let Self { kind, id, by, since, nodes, has_stopped, turn } = self;
         let (kind, since, nodes) = (kind.map_or("", RunKind::word), since.secs(), joined(nodes, ","));
         let state = if *has_stopped { "stopped" } else { "running" };
-        write!(f, "version={VERSION} kind={kind} id={id} by={by} since={since} nodes={nodes} state={state}")
+        write!(f, "version={VERSION} kind={kind} id={id} by={by} since={since} nodes={nodes} state={state}")?;
+        let Some(turn) = turn else { return Ok(()) };
+        write!(f, " turn={}", turn.began.secs())?;
+        let words =
+            [turn.has_fencing.then_some(FENCING), turn.has_failure.then_some(FAILURE), turn.has_cut.then_some(CUT)];
+        let expected = joined(words.into_iter().flatten(), ",");
+        if expected.is_empty() { Ok(()) } else { write!(f, " expects={expected}") }
     }
 }
 
@@ -106,6 +159,14 @@ mod tests {
         let stored = "version=1 kind=rolling id=5f-1 by=root@desk since=1767621600 nodes=a,b state=stopped";
         let mark = RunMark::parse(&format!("{stored} later=key"));
         assert_eq!((mark.kind, mark.nodes.len(), mark.has_stopped), (Some(RunKind::Rolling), 2, true));
+        assert_eq!(mark.to_string(), stored);
+    }
+
+    #[test]
+    fn stored_turn_is_read_whole() {
+        let stored = "version=1 kind=drill id=5f-1 by=root@desk since=60 nodes=a state=running turn=90 expects=fencing";
+        let mark = RunMark::parse(stored);
+        assert_eq!(mark.turn, Some(RunTurn { has_fencing: true, ..RunTurn::new(Stamp::from_secs(90)) }));
         assert_eq!(mark.to_string(), stored);
     }
 

@@ -31,6 +31,7 @@ pub(super) fn document(history: &History, incidents: &[Incident]) -> Value {
         },
         "records": { "found": history.intake.found, "passed_over": history.intake.passed_over },
         "caution": super::ABOUT_SECRETS,
+        "crm_report_caution": super::vendor::ABOUT_SECRETS,
     })
 }
 
@@ -47,6 +48,9 @@ fn incident(incident: &Incident) -> Value {
             "evidence": cause.evidence,
             "quotes": cause.quotes.iter().map(quote).collect::<Value>(),
         },
+        "planned": incident.is_planned(),
+        "run": cause.run.as_ref().map(|run| json!({ "kind": run.kind.word(), "by": run.by, "deviation": run.deviation })),
+        "crm_report": super::vendor::command(incident),
         "downtimes": incident.downtimes.iter().map(downtime).collect::<Value>(),
         "redundancy": redundancy(incident.redundancy),
         "changes_before": incident.changes_before.iter().map(sentence).collect::<Value>(),
@@ -107,6 +111,8 @@ fn service(total: &ServiceTotal) -> Value {
         "outages_of_unknown_length": total.unknown_outages,
         "down_ms": millis(total.down),
         "frozen_ms": millis(total.frozen),
+        "planned_ms": millis(total.planned),
+        "unplanned_ms": millis(total.unplanned()),
         "availability_percent": total.availability,
     })
 }

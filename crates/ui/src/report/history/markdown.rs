@@ -1,6 +1,6 @@
 //! A history as Markdown, for a ticket.
 
-use super::{closing_rows, title};
+use super::{closing_rows, title, vendor};
 use crate::history::{History, Incident};
 use crate::pages::history::{IncidentEffect, ReportRow, cause_summary, gap_rows, incident_rows};
 use crate::report::markdown::{MarkdownText, escaped};
@@ -42,6 +42,11 @@ pub(super) fn lines(history: &History, incidents: &[Incident]) -> Vec<String> {
     for incident in incidents {
         text.heading(2, &format!("Incident of {}", history.moment(incident.began)));
         text.rows(history, 3, &incident_rows(history, incident));
+        text.heading(3, vendor::HEADING);
+        text.item(&format!("`{}`", vendor::command(incident)));
+    }
+    if !incidents.is_empty() {
+        text.item(&escaped(vendor::ABOUT_SECRETS));
     }
     text.rows(history, 2, &closing_rows(history, incidents));
     text.lines

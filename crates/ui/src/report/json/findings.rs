@@ -8,7 +8,7 @@ use crate::model::{Cluster, Evidence, FactKey, Finding, Freshness};
 use crate::text::clock::rfc3339;
 use crate::wire::Stamp;
 
-pub(super) fn findings(cluster: &Cluster) -> Value {
+pub(in crate::report) fn findings(cluster: &Cluster) -> Value {
     let evidence = |item: &Evidence| {
         json!({
             "node": node_name(cluster, &item.node),
@@ -23,6 +23,7 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
             "rule": finding.rule.id(),
             "subject": finding.key.subject,
             "ignored": finding.is_ignored,
+            "planned": finding.is_planned,
             "words": finding.description(),
             "cause": link.and_then(|link| id(cluster, link.direct)),
             "first_cause": link.and_then(|link| id(cluster, link.first)),

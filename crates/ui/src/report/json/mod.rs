@@ -9,7 +9,7 @@ use crate::model::{Cluster, NodeName, Text};
 use crate::text::clock::rfc3339;
 use crate::wire::{NodeKey, Stamp};
 
-mod findings;
+pub(super) mod findings;
 pub(super) mod machines;
 mod membership;
 mod nodes;

@@ -25,6 +25,10 @@ families! {
         "1 for each finding";
     FINDINGS = "hatui_findings" [severity]
         "Findings that are not ignored";
+    PLANNED_WORK = "hatui_planned_work" [kind node]
+        "1 for each node of a drill or rolling run whose turn goes as planned";
+    FINDING_PLANNED = "hatui_finding_planned" [id subject]
+        "1 for each finding that is only the work of that turn";
     CONNECTED = "hatui_node_connected" [host]
         "Whether hatui is connected to this host";
     SOURCE_AGE = "hatui_source_age_seconds" [host source]
@@ -43,6 +47,8 @@ families! {
         "Lower and upper bound of the last downtime that hatui measured";
     DOWNTIME_AT = "hatui_last_downtime_timestamp_seconds" [service]
         "When that outage began";
+    DOWNTIME_PLANNED = "hatui_last_downtime_planned" [service]
+        "Whether that outage was planned work";
     LINK = "hatui_link_up" [reporter peer number]
         "Whether the Corosync link to the peer is connected";
     LATENCY = "hatui_link_latency_seconds" [node peer number]

@@ -79,6 +79,14 @@ fn add_verdict(metrics: &mut Exposition<'_>, session: &Session) {
     for finding in cluster.findings() {
         let key = &finding.key;
         metrics.add(&families::FINDING, [&key.rule.id(), &key.subject, &finding.severity, &finding.is_ignored], 1);
+        if finding.is_planned {
+            metrics.add(&families::FINDING_PLANNED, [&key.rule.id(), &key.subject], 1);
+        }
+    }
+    if let Some((mark, kind)) = cluster.planned_turn().and_then(|mark| Some((mark, mark.kind?))) {
+        for node in &mark.nodes {
+            metrics.add(&families::PLANNED_WORK, [&kind.word(), node], 1);
+        }
     }
 }
 
@@ -154,6 +162,7 @@ fn add_downtimes(metrics: &mut Exposition<'_>, session: &Session) {
             metrics.add(&families::DOWNTIME, [service, &"lower"], downtime.least().as_secs_f64());
             metrics.add(&families::DOWNTIME, [service, &"upper"], downtime.most().as_secs_f64());
             metrics.add(&families::DOWNTIME_AT, [service], Stamp::from_micros(entry.record.at).secs() as f64);
+            metrics.add(&families::DOWNTIME_PLANNED, [service], entry.record.planned);
         }
     }
 }

@@ -83,6 +83,8 @@ pub struct Finding {
     pub steps: Vec<Fix>,
     /// Whether the operator accepts it, so that it does not count for the verdict.
     pub is_ignored: bool,
+    /// Whether it is only the work of a drill or a rolling run, whose turn goes as planned. It counts for the verdict, and alerts nobody.
+    pub is_planned: bool,
     /// For whom its fix is worded.
     pub(crate) reader: FixReader,
 }
@@ -111,6 +113,7 @@ impl Finding {
             since: Stamp::from_micros(u64::MAX),
             steps: Vec::new(),
             is_ignored: false,
+            is_planned: false,
             reader: FixReader::default(),
         }
     }

@@ -93,6 +93,7 @@ pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use outline::FindingOutline;
 pub(in crate::model) use outline::{FindingGroup, GroupRelation};
 pub(in crate::model) use rules::Rule;
+pub(super) use runs::planned_findings;
 pub(in crate::model) use topic::Topic;
 pub use unfencing::Unfencing;
 

@@ -89,6 +89,8 @@ pub(super) enum RunCause {
     Node,
     /// If it follows from the count of nodes, and the run has all nodes that are away.
     Count,
+    /// In one of these two ways. Its fix does not bring the node back, and stays.
+    Passing,
 }
 
 /// The logged errors that concern a finding, besides those that name its subject.
