@@ -33,6 +33,7 @@ cp -a %{_sourcedir}/usr %{buildroot}
 %files
 /usr/bin/hatui
 /usr/lib/systemd/system/hatui-metrics@.service
+/usr/lib/systemd/system/hatui-notify@.service
 /usr/share/bash-completion/completions/hatui
 /usr/share/fish/vendor_completions.d/hatui.fish
 /usr/share/zsh/site-functions/_hatui

@@ -23,7 +23,7 @@ pub(crate) use config::ConfigArgs;
 pub(crate) use drill::DrillArgs;
 pub(crate) use from::{GivenFiles, RecordsNeed};
 pub(crate) use history::HistoryArgs;
-pub(crate) use monitoring::{CheckArgs, MetricsArgs};
+pub(crate) use monitoring::{CheckArgs, MetricsArgs, NotifyArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
 pub(crate) use rolling::{GateArgs, RollingArgs};
 pub(crate) use scope::options_with_value;

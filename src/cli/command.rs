@@ -9,8 +9,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use super::provision::Provision;
 use super::query::QueryArgs;
 use super::{
-    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, MetricsArgs, Options,
-    PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
+    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, MetricsArgs,
+    NotifyArgs, Options, PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
 };
 
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
@@ -113,6 +113,8 @@ pub enum CliCommand {
     Check(CheckArgs),
     /// Print metrics for Prometheus, or keep them current in a file.
     Metrics(MetricsArgs),
+    /// Stay connected, and give a program a message when there is trouble.
+    Notify(NotifyArgs),
     /// Print the event log, oldest event first.
     ///
     /// It starts with the cluster's fencing and operation history.

@@ -1,4 +1,4 @@
-//! The options of `hatui check` and `hatui metrics`.
+//! The options of `hatui check`, `hatui metrics` and `hatui notify`.
 
 use std::path::PathBuf;
 
@@ -6,7 +6,7 @@ use clap::{Args, ValueEnum};
 
 use super::seconds;
 
-/// The options that both commands have.
+/// The options that all three have.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct MonitoringArgs {
     /// Do not count this finding for the result. For more, repeat the option or use commas.
@@ -58,4 +58,43 @@ pub struct MetricsArgs {
     pub(crate) once: bool,
     #[command(flatten)]
     pub(crate) common: MonitoringArgs,
+}
+
+/// The options of `hatui notify`.
+#[derive(Debug, Clone, Args)]
+pub struct NotifyArgs {
+    /// Send one test message, and exit.
+    #[arg(long)]
+    pub(crate) test: bool,
+    /// Write each message as a mail from and to this address, as for `sendmail -t`.
+    #[arg(long, value_name = "ADDRESS", value_parser = mail_address, conflicts_with = "json")]
+    pub(crate) mail: Option<String>,
+    /// Write each message as one line of JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+    /// Time that a change must last, 1 to 3600 seconds. An outage or a fencing does not wait.
+    #[arg(long, default_value_t = 60, value_name = "SECONDS", value_parser = seconds::within(1..=3600))]
+    pub(crate) hold: u64,
+    /// Send the status after this time without a message.
+    #[arg(long, default_value = "24h", value_name = "TIME", value_parser = seconds::up_to_a_week)]
+    pub(crate) heartbeat: u64,
+    /// Send no heartbeat.
+    #[arg(long, conflicts_with = "heartbeat")]
+    pub(crate) no_heartbeat: bool,
+    /// Longest time for one run of the program, 1 to 600 seconds.
+    #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = seconds::within(1..=600))]
+    pub(crate) program_timeout: u64,
+    #[command(flatten)]
+    pub(crate) common: MonitoringArgs,
+    /// Program and its arguments. It runs without a shell, and reads a message from its standard input. Without one, hatui prints the messages.
+    #[arg(last = true, value_name = "COMMAND")]
+    pub(crate) command: Vec<String>,
+}
+
+/// The address becomes part of the headers.
+fn mail_address(text: &str) -> Result<String, &'static str> {
+    let is_plain = text.chars().all(|c| c.is_ascii_graphic() && !"<>(),;:\\\"".contains(c));
+    let has_parts =
+        text.split_once('@').is_some_and(|(user, host)| !user.is_empty() && !host.is_empty() && !host.contains('@'));
+    if is_plain && has_parts { Ok(text.to_owned()) } else { Err("write one address, such as ops@example.org") }
 }

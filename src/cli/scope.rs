@@ -31,6 +31,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "status", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "check", unused: SCREEN, refused: &[] },
     Scope { command: "metrics", unused: SCREEN, refused: &[] },
+    Scope { command: "notify", unused: SCREEN, refused: &[] },
     Scope { command: "events", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "plan", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "run", unused: SCREEN_BUT_THEME, refused: &[] },

@@ -280,7 +280,15 @@ impl Context {
         }))
     }
 
-    /// A session for `check` or `metrics`, which has no data yet.
+    /// The name in `clusters.toml`, else the first `--node`, else this host. It must not depend on data of the nodes, which is
+    /// missing when the alerts are needed.
+    pub(super) fn monitored_name(&self, session: &Session) -> String {
+        let first_host = self.options.node.first().and_then(|node| node.rsplit('@').next());
+        let given = session.given_title().map(crate::model::Text::as_str).or(first_host);
+        given.or(self.paths.host.as_deref()).unwrap_or("cluster").to_owned()
+    }
+
+    /// A session for `check`, `metrics` or `notify`, which has no data yet.
     pub(super) async fn monitoring(
         &self,
         args: &MonitoringArgs,

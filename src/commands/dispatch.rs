@@ -14,8 +14,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, agents, backup, check, config, connect, drill, events, gates, help, history, logs, man, metrics, plan,
-    print, rolling, scenarios, status, test_panic, what_if, why,
+    Context, agents, backup, check, config, connect, drill, events, gates, help, history, logs, man, metrics, notify,
+    plan, print, rolling, scenarios, status, test_panic, what_if, why,
 };
 use crate::cli::command::{Cli, CliCommand};
 use crate::cli::provision::Provision;
@@ -93,12 +93,13 @@ fn works_on_files(command: Option<&CliCommand>) -> bool {
 
 /// What stays connected or changes the cluster must not depend on a connection that the user can close.
 fn borrowing(command: Option<&CliCommand>) -> Borrowing {
-    use CliCommand::{Drill, Events, MayGo, Metrics, Rolling, Run, Wait};
+    use CliCommand::{Drill, Events, MayGo, Metrics, Notify, Rolling, Run, Wait};
     match command {
         None | Some(Run { .. } | Rolling(_) | Drill(_) | Wait(_) | MayGo { .. } | Events { follow: true, .. }) => {
             Borrowing::IfRefused
         }
         Some(Metrics(args)) if args.file.is_some() => Borrowing::IfRefused,
+        Some(Notify(args)) if !args.test => Borrowing::IfRefused,
         Some(_) => Borrowing::First,
     }
 }
@@ -117,6 +118,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Config(args)) => Box::pin(config::config(context, &args)).await?,
         Some(CliCommand::Check(args)) => Box::pin(check::check(context, &args)).await?,
         Some(CliCommand::Metrics(args)) => Box::pin(metrics::metrics(context, &args)).await?,
+        Some(CliCommand::Notify(args)) => Box::pin(notify::notify(context, &args)).await?,
         Some(CliCommand::Events { follow, query }) => events::events(context, &query, follow).await?,
         Some(CliCommand::Plan { action, query }) => plan::plan(context, &action.words(), &query).await?,
         Some(CliCommand::Run { action, confirming, query }) => {

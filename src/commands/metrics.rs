@@ -24,9 +24,7 @@ pub(super) async fn metrics(context: &Context, args: &MetricsArgs) -> Result<Exi
     let mode = if args.file.is_some() && !args.once { ReadMode::Watch } else { ReadMode::Once };
     let mut session = headless::read_within(timeout, context.monitoring(&args.common, state, mode)).await?;
     ignore::note_mistyped_subjects(session.inner.situation());
-    // The label must not depend on data of the nodes, which is missing when the alerts are needed.
-    let given = session.inner.given_title().map(ToString::to_string).or_else(|| first_host(context));
-    let name = given.unwrap_or_else(|| "cluster".to_owned());
+    let name = context.monitored_name(&session.inner);
     let outcome = match &args.file {
         None => print(&metrics::text(&session.inner, &name)).map(drop),
         Some(path) if args.once => write(path, &metrics::text(&session.inner, &name)),
@@ -34,12 +32,6 @@ pub(super) async fn metrics(context: &Context, args: &MetricsArgs) -> Result<Exi
     };
     session.stop_quickly().await;
     outcome.map(|()| ExitCode::SUCCESS)
-}
-
-/// The first `--node`, else this host.
-fn first_host(context: &Context) -> Option<String> {
-    let named = context.options.node.first().and_then(|node| node.rsplit('@').next());
-    named.map(str::to_owned).or_else(|| context.paths.host.clone())
 }
 
 async fn keep_current(

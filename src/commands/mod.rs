@@ -29,6 +29,7 @@ mod man;
 mod metrics;
 mod native;
 mod near_misses;
+mod notify;
 mod output;
 mod parser_error;
 mod period;

@@ -12,14 +12,14 @@ use tokio::time::{MissedTickBehavior, interval, timeout};
 use super::clock::Clock;
 use super::node_task::MonitoredNode;
 use super::numbered::follow;
+use super::user_program;
 use crate::model::Text;
 use crate::provision::failover_test::client::ClientEvent;
-use crate::secrets::errors_without_secrets;
 use crate::sequence::drill::client::{ClientTarget, WriterNews};
 use crate::sequence::drill::records::writer;
 use crate::sequence::drill::requests::{ClientRequest, REQUEST_INTERVAL, REQUEST_TIMEOUT, RequestEnd};
 use crate::session::ClusterEvent;
-use crate::transport::{Lane, SimulatedCluster, Transport};
+use crate::transport::SimulatedCluster;
 use crate::wire::{Argv, Exit};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
@@ -86,15 +86,7 @@ async fn connect(place: &str) -> Result<(), String> {
 }
 
 async fn run(argv: &Argv) -> Result<(), String> {
-    let here = Transport::Local.connect(REQUEST_TIMEOUT).await.map_err(|error| error.to_string())?;
-    let finished = here.run_attended(argv, Lane::Command, REQUEST_TIMEOUT).await;
-    let errors = errors_without_secrets(finished.stderr);
-    match (finished.exit, errors.trim_ascii().split(|byte| *byte == b'\n').next().unwrap_or_default()) {
-        (Exit::Code(0), _) => Ok(()),
-        (Exit::Code(127), _) => Err(format!("{} is not installed on this host", argv.program())),
-        (exit, []) => Err(exit.to_string()),
-        (_, error) => Err(Text::from_bytes(error).to_string()),
-    }
+    user_program::run(argv, REQUEST_TIMEOUT).await
 }
 
 /// Writes records on a node, over a connection of its own, until that ends or the task is aborted.

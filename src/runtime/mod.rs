@@ -39,6 +39,7 @@ mod node_pool;
 pub mod node_task;
 mod numbered;
 pub mod once;
+pub(crate) mod outbox;
 pub(crate) mod output_queue;
 pub(crate) mod prompt;
 pub(crate) mod provision;
@@ -55,6 +56,7 @@ pub mod terminal;
 mod terminal_input;
 mod unmarked_paste;
 pub(crate) mod user_file;
+mod user_program;
 
 pub(crate) use appearance::{Environment, appearance_for};
 pub(crate) use background::Background;

@@ -47,6 +47,7 @@ mod log_wordings;
 mod logs;
 mod lost_nodes;
 mod machines;
+mod messages;
 mod navigation;
 mod node_identity;
 mod node_programs;

@@ -16,7 +16,7 @@ const FENCE: &str = "```";
 
 /// The commands that take `--demo`. No other one is run: it could connect to the hosts of its example.
 const SIMULATED: &[&str] =
-    &["status", "check", "metrics", "events", "plan", "run", "what-if", "why", "logs", "history"];
+    &["status", "check", "metrics", "notify", "events", "plan", "run", "what-if", "why", "logs", "history"];
 
 /// The options that select a cluster. The demo cannot stand in for an example that has one.
 const SELECTING: &[&str] = &["--node", "-n", "-H", "--cluster", "-c", "--all", "--demo"];
@@ -49,7 +49,10 @@ fn calls(page: &Path) -> Vec<String> {
 
 fn can_run_on_demo(call: &str) -> bool {
     let arguments = arguments(call);
+    // The program of `notify` is real in the demo too. `notify.rs` runs these examples against servers on loopback.
+    let has_program = call.starts_with("hatui notify") && arguments.contains(&"--");
     arguments.get(1).is_some_and(|command| SIMULATED.contains(command))
+        && !has_program
         && !arguments.iter().any(|argument| SELECTING.contains(argument))
 }
 

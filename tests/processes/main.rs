@@ -28,6 +28,7 @@ mod history;
 mod key_bytes;
 mod large_clusters;
 mod monitoring;
+mod notify;
 mod options;
 mod oracles;
 mod paste;

@@ -27,6 +27,10 @@ pub fn exit_codes(name: &str) -> Vec<ExitMeaning> {
         "check" => {
             vec![exit(0, "OK"), exit(1, "Warning"), exit(2, "Critical"), exit(3, "Unknown, or any error of hatui")]
         }
+        "notify" => vec![
+            exit(0, "Ended by a signal, or the test message was delivered"),
+            exit(69, "The test message was not delivered"),
+        ],
         "plan" => vec![exit(0, "Possible, or nothing to do"), exit(2, "Refused"), NO_STATUS],
         "run" => vec![
             DONE_OR_NEEDLESS,

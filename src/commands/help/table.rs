@@ -61,7 +61,7 @@ pub const TASKS: &[CommandGroup] = &[
     },
     CommandGroup {
         title: "Set up",
-        common: &["provision", "check"],
+        common: &["provision", "notify", "check"],
         rare: &["metrics", "sudoers", "completions", "man"],
         aliases: &[],
     },
@@ -103,6 +103,8 @@ const EXAMPLES: &[&str] = &[
     "provision destroy",
     "check -H ha-node-1,ha-node-2 --ignore link-slow",
     "metrics --file /var/lib/prometheus/node-exporter/hatui.prom",
+    "notify --test --mail ops@example.org -- sendmail -t",
+    "notify --json -- curl --fail --silent --show-error --json @- --config webhook.curl",
     "connect root@ha-node-1 root@ha-node-2",
     "sudoers --user operator --act",
     "completions bash",

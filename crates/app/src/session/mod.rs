@@ -10,6 +10,7 @@
 //! | `queries` | asks what the feeds lack. A query is polled, starts what is due, and takes its results by `RunId` |
 //! | `actions` | takes one action at a time from its intent to its verdict |
 //! | `ledger` | keeps each outage, with its best evidence |
+//! | `messages.rs` | decides when `hatui notify` has news |
 //! | `drill`, `patching.rs`, `client.rs` | carry out the orders of `sequence` |
 //!
 //! A screen states what it shows (`WantedAnswers`), and gets `SessionNews`. Other parts ask with `want_cib` and `want_agent`, and find the
@@ -26,6 +27,7 @@ pub(crate) mod feeds;
 mod forecast;
 mod intake;
 pub mod ledger;
+pub mod messages;
 mod openers;
 mod patching;
 pub(crate) mod queries;

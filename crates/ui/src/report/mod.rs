@@ -24,6 +24,7 @@ mod lines;
 mod logs;
 mod machines;
 mod markdown;
+pub mod message;
 pub mod metrics;
 mod overview;
 mod plan;
