@@ -66,27 +66,33 @@ pub struct NotifyArgs {
     /// Send one test message, and exit.
     #[arg(long)]
     pub(crate) test: bool,
-    /// Write each message as a mail from and to this address, as for `sendmail -t`.
+    /// Write each message as a mail to this address.
+    ///
+    /// It is also the sender. The headers are those that `sendmail -t` needs.
     #[arg(long, value_name = "ADDRESS", value_parser = mail_address, conflicts_with = "json")]
     pub(crate) mail: Option<String>,
     /// Write each message as one line of JSON.
     #[arg(long)]
     pub(crate) json: bool,
-    /// Time that a change must last, 1 to 3600 seconds. An outage or a fencing does not wait.
+    /// Time that a change must last.
+    ///
+    /// From 1 to 3600 seconds. An outage or a fencing does not wait.
     #[arg(long, default_value_t = 60, value_name = "SECONDS", value_parser = seconds::within(1..=3600))]
     pub(crate) hold: u64,
     /// Send the status after this time without a message.
     #[arg(long, default_value = "24h", value_name = "TIME", value_parser = seconds::up_to_a_week)]
     pub(crate) heartbeat: u64,
     /// Send no heartbeat.
-    #[arg(long, conflicts_with = "heartbeat")]
+    #[arg(long, conflicts_with = "heartbeat", hide_short_help = true)]
     pub(crate) no_heartbeat: bool,
     /// Longest time for one run of the program, 1 to 600 seconds.
-    #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = seconds::within(1..=600))]
+    #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = seconds::within(1..=600), hide_short_help = true)]
     pub(crate) program_timeout: u64,
     #[command(flatten)]
     pub(crate) common: MonitoringArgs,
-    /// Program and its arguments. It runs without a shell, and reads a message from its standard input. Without one, hatui prints the messages.
+    /// Program that reads a message from its standard input.
+    ///
+    /// It runs with these arguments, and without a shell. Without one, hatui prints the messages.
     #[arg(last = true, value_name = "COMMAND")]
     pub(crate) command: Vec<String>,
 }

@@ -61,8 +61,8 @@ pub const TASKS: &[CommandGroup] = &[
     },
     CommandGroup {
         title: "Set up",
-        common: &["provision", "notify", "check"],
-        rare: &["metrics", "sudoers", "completions", "man"],
+        common: &["provision", "check"],
+        rare: &["notify", "metrics", "sudoers", "completions", "man"],
         aliases: &[],
     },
 ];
@@ -104,7 +104,7 @@ const EXAMPLES: &[&str] = &[
     "check -H ha-node-1,ha-node-2 --ignore link-slow",
     "metrics --file /var/lib/prometheus/node-exporter/hatui.prom",
     "notify --test --mail ops@example.org -- sendmail -t",
-    "notify --json -- curl --fail --silent --show-error --json @- --config webhook.curl",
+    "notify --json -- curl -fsS --json @- --config webhook.curl",
     "connect root@ha-node-1 root@ha-node-2",
     "sudoers --user operator --act",
     "completions bash",

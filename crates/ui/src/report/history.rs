@@ -51,11 +51,10 @@ pub fn lines(history: &History, incidents: &[Incident], width: usize, screen_wid
     for incident in incidents {
         page.heading(&format!("INCIDENT of {}", history.moment(incident.began)));
         put_rows(history, &history_page::incident_rows(history, incident), &mut page);
-        page.heading(&format!("{}:", vendor::HEADING));
-        page.unwrapped(Line::plain(format!("  {}", vendor::command(incident))));
+        page.blank();
+        page.unwrapped(Line::plain(format!("{}: {}", vendor::HEADING, vendor::command(incident))));
     }
     if !incidents.is_empty() {
-        page.blank();
         page.put(Line::plain(vendor::ABOUT_SECRETS));
     }
     put_rows(history, &closing_rows(history, incidents), &mut page);

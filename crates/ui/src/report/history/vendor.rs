@@ -9,12 +9,11 @@ use crate::wire::Stamp;
 /// How much of the logs before and after an incident is collected.
 const MARGIN: Duration = Duration::from_mins(15);
 
-pub(super) const HEADING: &str = "For a vendor's ticket, run as root on each node";
+pub(super) const HEADING: &str = "For a vendor, as root on each node";
 
 /// From the source of `crm_report`.
-pub(super) const ABOUT_SECRETS: &str = "crm_report hides only parameters named passw* in the CIB and the scheduler inputs, and DRBD's shared \
-     secret in drbdadm's dump. It keeps other secrets, such as tokens, SNMP communities and passwords in URLs, and it hides nothing in \
-     the logs. It also keeps all names and addresses. Read the archive before you send it.";
+pub(super) const ABOUT_SECRETS: &str = "crm_report hides only passw* parameters in the CIB, and DRBD's secret in its dump. Logs, tokens, SNMP \
+     communities, names and addresses stay readable: check the archive before you send it.";
 
 /// The times are in UTC, because a node can have another zone. `-S` needs no ssh between the nodes.
 pub(super) fn command(incident: &Incident) -> String {
