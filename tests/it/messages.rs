@@ -270,6 +270,33 @@ async fn faults_of_a_drill_send_no_message_and_name_it_in_the_history() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn failure_that_a_drill_has_not_caused_is_told_and_unplanned() {
+    let operator = pair().await;
+    let mut watcher = Watcher::of(operator.second().await, 10);
+    let mut operator = watcher.beside(drill::begin_drill(operator, &[])).await;
+    watcher.beside(drill::cause(&mut operator, 'a')).await;
+    watcher.beside(operator.pass(Duration::from_secs(2))).await;
+    drop(operator);
+    watcher.inject(FaultTarget::Resource("web-ip".to_owned()), false);
+    watcher.pass(60).await;
+    assert!(watcher.sent.iter().any(|message| message["text"].as_str().unwrap().contains("web-ip")));
+    assert_has(&watcher.history(ReportFormat::Json).await, &["\"deviation\": \"web-ip failed"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn fence_device_that_is_disabled_in_a_turn_is_told() {
+    let mut operator = pair().await;
+    let mut watcher = Watcher::of(operator.second().await, 10);
+    watcher.beside(patching::begin(&mut operator, "-- /root/upgrade.sh")).await;
+    watcher.beside(patching::until_shown(&mut operator, "ha-node-2 │ (simulated")).await;
+    drop(operator);
+    let stop = ["-r", "fence-ha-node-2", "--meta", "-p", "target-role", "-v", "Stopped"];
+    watcher.session.run_on_first_node(Argv::new("crm_resource").args(stop));
+    watcher.pass(40).await;
+    assert_has(&watcher.expect(&["change"])[0], &["fence device fence-ha-node-2 disabled"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn incident_has_the_command_for_a_vendor() {
     let mut watcher = Watcher::of(pair().await, 60);
     watcher.inject(FaultTarget::Resource("web-app".to_owned()), false);

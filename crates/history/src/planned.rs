@@ -6,7 +6,7 @@ use super::downtime::NEVER;
 use super::story::IncidentKind;
 use super::{Incident, TimeSpan};
 use crate::model::Text;
-use crate::model::tools::run_mark::{LONGEST_PAUSE, RunKind, RunMark, RunTurn, TURN_LIMIT};
+use crate::model::tools::run_mark::{LONGEST_PAUSE, RunKind, RunMark, TURN_LIMIT};
 use crate::model::units::joined;
 use crate::wire::Stamp;
 
@@ -48,19 +48,11 @@ impl Incident {
 }
 
 impl PastTurn {
-    /// A mark without a turn does not say what its drill causes.
-    fn turn(&self) -> RunTurn {
-        let is_drill = self.mark.kind == Some(RunKind::Drill);
-        self.mark.turn.unwrap_or(RunTurn {
-            has_fencing: is_drill,
-            has_failure: is_drill,
-            ..RunTurn::new(self.span.from)
-        })
-    }
-
     fn deviation(&self, incident: &Incident) -> Option<String> {
-        let turn = self.turn();
-        let is_ordered = |node: &str| turn.has_fencing && self.mark.nodes.iter().any(|own| own.as_str() == node);
+        // A mark without a turn does not say what its drill causes.
+        let (turn, is_drill) = (self.mark.turn.as_ref(), self.mark.kind == Some(RunKind::Drill));
+        let has_fencing = turn.map_or(is_drill, |turn| turn.has_fencing);
+        let is_ordered = |node: &str| has_fencing && self.mark.nodes.iter().any(|own| own.as_str() == node);
         let others: Vec<_> = incident.fenced.iter().map(|(node, _)| node).filter(|node| !is_ordered(node)).collect();
         if !others.is_empty() {
             return Some(format!("it had not ordered the fencing of {}", joined(others, ", ")));
@@ -75,8 +67,9 @@ impl PastTurn {
         if is_other_loss || incident.cause.kind == IncidentKind::AllNodesLost {
             return Some("it had not ordered this loss".to_owned());
         }
-        if !turn.has_failure && !incident.failures.is_empty() {
-            return Some("an operation failed".to_owned());
+        let mut failed = incident.failures.iter().map(|past| &past.failure.resource);
+        if let Some(id) = failed.find(|id| !turn.map_or(is_drill, |turn| turn.expects_failure_of(id))) {
+            return Some(format!("{id} failed"));
         }
         if self.has_stopped {
             return Some("the run stopped".to_owned());
@@ -95,7 +88,7 @@ impl PastTurns {
         let mark = mark.filter(|mark| mark.kind.is_some() && !mark.nodes.is_empty());
         if let Some(open) = self.0.last_mut().filter(|last| last.span.to == NEVER) {
             let is_same =
-                |new: &&RunMark| (&new.id, &new.nodes, new.turn) == (&open.mark.id, &open.mark.nodes, open.mark.turn);
+                |new: &&RunMark| (&new.id, &new.nodes, &new.turn) == (&open.mark.id, &open.mark.nodes, &open.mark.turn);
             let same = mark.as_ref().filter(is_same);
             if same.is_some_and(|same| !same.has_stopped) {
                 return;
@@ -105,7 +98,7 @@ impl PastTurns {
         }
         if let Some(mark) = mark.filter(|mark| !mark.has_stopped) {
             // The first input can be much younger than the turn that it shows.
-            let from = if at.secs() == 0 { mark.turn.map_or(mark.since, |turn| turn.began) } else { at };
+            let from = if at.secs() == 0 { mark.turn.as_ref().map_or(mark.since, |turn| turn.began) } else { at };
             self.0.push(PastTurn { mark, span: TimeSpan { from, to: NEVER }, has_stopped: false });
         }
     }

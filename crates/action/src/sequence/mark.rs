@@ -149,7 +149,8 @@ impl MarkKeeper {
         turn: RunTurn,
         situation: Situation<'_>,
     ) -> Result<MarkProgress, Surprise> {
-        let goes_on = self.template.turn.is_some_and(|own| own == RunTurn { began: own.began, ..turn });
+        let goes_on =
+            self.template.turn.as_ref().is_some_and(|own| *own == RunTurn { began: own.began, ..turn.clone() });
         if self.template.nodes != nodes || !goes_on {
             self.template.nodes = nodes.to_vec();
             self.template.turn = (!nodes.is_empty()).then_some(turn);

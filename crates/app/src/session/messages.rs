@@ -141,7 +141,7 @@ impl MessageWatch {
         };
         self.sent_at = now;
         let mut news = core::mem::take(&mut self.waiting);
-        news.extend(self.episodes.tell(now));
+        news.extend(self.episodes.take_news(now));
         news.sort_by_key(|own| own.at);
         Some(DueMessage { kind, news })
     }
@@ -226,7 +226,7 @@ impl MessageWatch {
             let began = Stamp::from_micros(entry.record.at);
             let text = format!("{service} was down {}: {}", figure.length.with_bounds(), entry.record.title);
             self.keep(NewsKind::Downtime, began, text);
-            is_untold |= !self.episodes.has_told(&Condition::Down(service.clone()), began);
+            is_untold |= !self.episodes.has_reported(&Condition::Down(service.clone()), began);
         }
         is_untold
     }

@@ -101,7 +101,7 @@ impl FaultPlan {
     pub(super) fn turn(&self, now: crate::wire::Stamp) -> RunTurn {
         RunTurn {
             has_fencing: !self.victims.is_empty() && self.fault != DrillFault::Shutdown,
-            has_failure: self.killed.is_some() || !self.crashed.is_empty(),
+            failing: self.killed.iter().chain(&self.crashed).cloned().collect(),
             has_cut: self.has_cut(),
             ..RunTurn::new(now)
         }

@@ -175,14 +175,14 @@ impl Episodes {
     }
 
     /// Whether the reader knows of a trouble that began then.
-    pub(super) fn has_told(&self, condition: &Condition, began: Stamp) -> bool {
+    pub(super) fn has_reported(&self, condition: &Condition, began: Stamp) -> bool {
         self.all
             .get(condition)
             .is_some_and(|episode| episode.belief != Belief::Absent || episode.told_at >= Some(began))
     }
 
     /// Notes that a message shows the present, and returns what that changes for its reader.
-    pub(super) fn tell(&mut self, now: Stamp) -> Vec<MessageNews> {
+    pub(super) fn take_news(&mut self, now: Stamp) -> Vec<MessageNews> {
         let mut news = Vec::new();
         for (condition, episode) in &mut self.all {
             let belief = episode.next_belief(self.hold, now);
@@ -228,7 +228,7 @@ mod tests {
             let present = (state == Some(true)).then(|| (condition.clone(), Text::new("title")));
             episodes.observe(present.into_iter().collect(), |_| state.is_none(), now);
             if episodes.is_change_due(now) {
-                all.extend(episodes.tell(now).into_iter().map(|news| (second, news.kind)));
+                all.extend(episodes.take_news(now).into_iter().map(|news| (second, news.kind)));
             }
         }
         all

@@ -4,7 +4,7 @@
 
 use core::time::Duration;
 
-use super::findings::Rule;
+use super::findings::{Finding, Rule};
 use super::reducer::Cluster;
 use crate::model::tools::pacemaker::status::{FenceStatus, UNFENCE};
 use crate::model::tools::run_mark::{LONGEST_PAUSE, RunMark, RunTurn, TURN_LIMIT};
@@ -40,6 +40,13 @@ pub(super) struct PlannedWork {
     refreshed_at: Stamp,
 }
 
+impl Finding {
+    pub(super) fn is_expected_failure(&self, turn: &RunTurn) -> bool {
+        let is_failure = self.rule.is_failure() || self.rule == Rule::FailCount;
+        is_failure && self.subject.resource().is_some_and(|id| turn.expects_failure_of(id))
+    }
+}
+
 impl SeenTurn {
     fn is_planned_at(&self, at: Stamp) -> bool {
         let end = self.seen_at.min(self.began + TURN_LIMIT);
@@ -63,8 +70,7 @@ impl SeenTurn {
 
     fn has_other_failure(&self, cluster: &Cluster) -> bool {
         let mut failures = cluster.counted_findings().filter(|finding| finding.rule.is_failure());
-        let is_expected = |rule: Rule| self.turn.has_failure && rule != Rule::FenceDeviceFailed;
-        failures.any(|finding| finding.since >= self.began && !is_expected(finding.rule))
+        failures.any(|finding| finding.since >= self.began && !finding.is_expected_failure(&self.turn))
     }
 }
 
@@ -74,7 +80,7 @@ impl PlannedWork {
         self.refreshed_at = now;
         let mark = cluster.run_mark().filter(|mark| mark.kind.is_some() && !mark.nodes.is_empty());
         let Some(mark) = mark else { return };
-        let Some(turn) = mark.turn.filter(|turn| turn.began <= now + CLOCK_LEAD) else { return };
+        let Some(turn) = mark.turn.clone().filter(|turn| turn.began <= now + CLOCK_LEAD) else { return };
 
         let known = self.turns.iter().position(|seen| seen.mark.id == mark.id && seen.turn == turn);
         let position = known.unwrap_or_else(|| {

@@ -1,13 +1,13 @@
 //! The mark of a drill or a rolling run: a cluster option that every workstation sees, and that never expires.
 //!
 //! Its value is `version=1 kind=rolling id=… by=root@desk since=1767621600 nodes=ha-node-2 state=running turn=1767621660`. A drill
-//! adds `expects=fencing,failure,cut`, or some of these. It can gain keys.
+//! adds `expects=fencing,cut` and `fails=nginx`, or some of these. It can gain keys.
 
 use core::fmt;
 use core::time::Duration;
 
 use crate::model::values::fixes::{Fix, fix, own, shell};
-use crate::model::values::ids::NodeName;
+use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::state_macros::states;
 use crate::model::values::text::Text;
 use crate::model::values::units::joined;
@@ -24,7 +24,6 @@ pub const LONGEST_PAUSE: Duration = Duration::from_mins(1);
 
 const VERSION: &str = "1";
 const FENCING: &str = "fencing";
-const FAILURE: &str = "failure";
 const CUT: &str = "cut";
 
 states! {
@@ -47,14 +46,14 @@ impl RunKind {
 }
 
 /// The work on one node of a rolling run, or one fault of a drill.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunTurn {
     /// By the clock of the run's workstation, in whole seconds.
     pub began: Stamp,
     /// Whether the nodes of the mark are meant to be fenced.
     pub has_fencing: bool,
-    /// Whether an operation is meant to fail.
-    pub has_failure: bool,
+    /// The primitives that are meant to fail.
+    pub failing: Vec<ResourceId>,
     /// Whether links of Corosync are meant to be down.
     pub has_cut: bool,
 }
@@ -62,7 +61,11 @@ pub struct RunTurn {
 impl RunTurn {
     /// A turn in which nothing is meant to fail.
     pub fn new(began: Stamp) -> Self {
-        Self { began: Stamp::from_secs(began.secs()), has_fencing: false, has_failure: false, has_cut: false }
+        Self { began: Stamp::from_secs(began.secs()), has_fencing: false, failing: Vec::new(), has_cut: false }
+    }
+
+    pub fn expects_failure_of(&self, resource: &ResourceId) -> bool {
+        self.failing.iter().any(|own| own.without_instance() == resource.without_instance())
     }
 }
 
@@ -94,20 +97,20 @@ impl RunMark {
         // The id becomes part of an XPath.
         let is_plain = |id: &&str| !id.is_empty() && id.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
         let id = get("id").filter(is_plain);
-        let nodes = get("nodes").unwrap_or_default().split(',').filter(|node| !node.is_empty());
+        let items = |key: &str| get(key).unwrap_or_default().split(',').filter(|item| !item.is_empty());
         let time = |key: &str| Some(Stamp::from_secs(get(key)?.parse::<u32>().ok()?.into()));
-        let expects = |word: &str| get("expects").unwrap_or_default().split(',').any(|own| own == word);
+        let expects = |word: &str| items("expects").any(|own| own == word);
         Self {
             kind: get("kind").filter(|_| get("version") == Some(VERSION) && id.is_some()).and_then(RunKind::named),
             id: Text::new(id.unwrap_or_default()),
             by: Text::new(get("by").unwrap_or("unknown")),
             since: time("since").unwrap_or(Stamp::from_secs(0)),
-            nodes: nodes.map(NodeName::new).collect(),
+            nodes: items("nodes").map(NodeName::new).collect(),
             has_stopped: get("state") == Some("stopped"),
             turn: time("turn").map(|began| RunTurn {
                 began,
                 has_fencing: expects(FENCING),
-                has_failure: expects(FAILURE),
+                failing: items("fails").map(ResourceId::new).collect(),
                 has_cut: expects(CUT),
             }),
         }
@@ -143,10 +146,13 @@ impl fmt::Display for RunMark {
         write!(f, "version={VERSION} kind={kind} id={id} by={by} since={since} nodes={nodes} state={state}")?;
         let Some(turn) = turn else { return Ok(()) };
         write!(f, " turn={}", turn.began.secs())?;
-        let words =
-            [turn.has_fencing.then_some(FENCING), turn.has_failure.then_some(FAILURE), turn.has_cut.then_some(CUT)];
-        let expected = joined(words.into_iter().flatten(), ",");
-        if expected.is_empty() { Ok(()) } else { write!(f, " expects={expected}") }
+        let expected = joined(turn.has_fencing.then_some(FENCING).into_iter().chain(turn.has_cut.then_some(CUT)), ",");
+        for (key, list) in [("expects", expected), ("fails", joined(&turn.failing, ","))] {
+            if !list.is_empty() {
+                write!(f, " {key}={list}")?;
+            }
+        }
+        Ok(())
     }
 }
 
@@ -164,9 +170,17 @@ mod tests {
 
     #[test]
     fn stored_turn_is_read_whole() {
-        let stored = "version=1 kind=drill id=5f-1 by=root@desk since=60 nodes=a state=running turn=90 expects=fencing";
+        let stored =
+            "version=1 kind=drill id=5f-1 by=root@desk since=60 nodes=a state=running turn=90 expects=fencing fails=db";
         let mark = RunMark::parse(stored);
-        assert_eq!(mark.turn, Some(RunTurn { has_fencing: true, ..RunTurn::new(Stamp::from_secs(90)) }));
+        assert_eq!(
+            mark.turn,
+            Some(RunTurn {
+                has_fencing: true,
+                failing: vec![ResourceId::new("db")],
+                ..RunTurn::new(Stamp::from_secs(90))
+            })
+        );
         assert_eq!(mark.to_string(), stored);
     }
 

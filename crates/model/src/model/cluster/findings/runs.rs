@@ -12,6 +12,7 @@ use crate::model::tools::pacemaker::config::{BAN_PREFIX, Location};
 use crate::model::tools::run_mark::{RUN_MARK, RunKind, RunMark};
 use crate::model::values::fixes::{Fix, Remedy, fix};
 use crate::model::values::text::Text;
+use crate::model::{ResourceId, Role};
 use crate::wire::Stamp;
 
 pub(super) fn marked(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -49,7 +50,7 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
 
 /// The positions of the findings that are only the work of a turn which goes as planned.
 pub(in crate::model::cluster) fn planned_findings(cluster: &Cluster, now: Stamp) -> Vec<usize> {
-    let Some((mark, turn)) = cluster.planned_turn().and_then(|mark| Some((mark, mark.turn?))) else {
+    let Some((mark, turn)) = cluster.planned_turn().and_then(|mark| Some((mark, mark.turn.as_ref()?))) else {
         return Vec::new();
     };
     let context = RuleContext::new(cluster, now);
@@ -58,7 +59,7 @@ pub(in crate::model::cluster) fn planned_findings(cluster: &Cluster, now: Stamp)
             return false;
         }
         // A service that stays down ends the silence, and so does a failure that the turn does not expect.
-        let is_expected = turn.has_failure && (finding.rule.is_failure() || finding.rule == Rule::FailCount);
+        let is_expected = finding.is_expected_failure(turn);
         let is_cut = turn.has_cut && matches!(finding.rule, Rule::LinkDown | Rule::LinkDisputed | Rule::LinksDown);
         let is_new = finding.since >= turn.began;
         (is_new && (finding.rule.is_stop() || is_expected || is_cut))
@@ -94,10 +95,12 @@ fn is_caused(context: &RuleContext<'_>, problem: &Finding, mark: &RunMark) -> bo
         .iter()
         .filter(|member| member.state() != crate::model::tools::pacemaker::member::NodeState::Online);
     let has_all_away = away.clone().next().is_some() && away.all(|member| mark.nodes.contains(&member.name));
+    let is_enabled =
+        |id: &ResourceId| !context.primitives().any(|part| part.id == *id && part.target == Some(Role::Stopped));
     match problem.rule.row().run {
         Some(RunCause::Node) => is_of_node,
         Some(RunCause::Count) => has_all_away,
-        Some(RunCause::Passing) => is_of_node || (has_all_away && problem.subject.resource().is_some()),
+        Some(RunCause::Passing) => is_of_node || (has_all_away && problem.subject.resource().is_some_and(is_enabled)),
         None => false,
     }
 }
