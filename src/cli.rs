@@ -9,6 +9,7 @@ mod history;
 mod monitoring;
 pub(crate) mod provision;
 pub(crate) mod query;
+pub(crate) mod repair;
 mod rolling;
 mod scope;
 mod seconds;

@@ -8,6 +8,7 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use super::provision::Provision;
 use super::query::QueryArgs;
+use super::repair::{MachineDemo, ReplaceDiskArgs, TokenArgs};
 use super::{
     ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, MetricsArgs,
     NotifyArgs, Options, PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
@@ -277,6 +278,20 @@ pub enum CliCommand {
         #[command(flatten)]
         gate: GateArgs,
     },
+    /// Print corosync.conf of each node; also `corosync show`.
+    ///
+    /// hatui adds the token in force, and the values that the file has and Corosync has not loaded.
+    CorosyncConf(MachineDemo),
+    /// Change the token timeout without a restart; also `corosync token`.
+    ///
+    /// hatui edits corosync.conf on all nodes, reloads it, and checks each node. After a failure it restores the files. This needs
+    /// root on the nodes.
+    Token(TokenArgs),
+    /// Copy a DRBD resource to a blank disk; also `drbd replace-disk`.
+    ///
+    /// The disk is the one that the resource file names. hatui creates the metadata, starts the copy, and shows the resync. This
+    /// needs root on the nodes.
+    ReplaceDisk(ReplaceDiskArgs),
     /// Test the failover with real faults, and measure the downtime.
     ///
     /// A preview lists the faults and their forecasts. You confirm it with the cluster's name. With --stage, the monitor opens

@@ -60,6 +60,9 @@ const SCOPES: &[Scope] = &[
     Scope { command: "rolling", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "wait", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "may-go", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "corosync-conf", unused: SCREEN, refused: &[] },
+    Scope { command: "token", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "replace-disk", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "drill", unused: &[], refused: &[] },
 ];
 

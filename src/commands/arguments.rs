@@ -7,6 +7,7 @@ use clap::CommandFactory as _;
 use clap::error::{ContextKind, ErrorKind};
 
 use super::help::{self, HelpRequest, begins_verb};
+use super::provision::repair;
 use super::{edit_words, near_misses, parser_error, reading_verbs, rolling};
 use crate::app::{DETAIL_OPTIONS, shown_by};
 use crate::cli::command::Cli;
@@ -153,10 +154,13 @@ fn translate_sequence(typed: &mut Vec<OsString>) -> bool {
         operands.first() == Some(&"plan"),
         operands.get(before..before + 2).unwrap_or_default().join(" ").to_lowercase(),
     );
-    if !rolling::help().any(|own| own.names.contains(&verb.as_str())) {
+    let Some(row) = rolling::help().chain(repair::help()).find(|own| own.names.contains(&verb.as_str())) else {
         return operands.first() == Some(&"rolling");
-    }
-    typed[positions[before + 1]].make_ascii_lowercase();
+    };
+    typed[positions[before + 1]] = match row.names[0] {
+        "corosync show" => "corosync-conf".into(),
+        name => name.split(' ').next_back().unwrap_or(name).into(),
+    };
     if is_preview {
         typed.insert(positions[before + 1] + 1, DRY_RUN.into());
     }

@@ -10,7 +10,7 @@ use tokio::runtime::Builder;
 use super::arguments::Arguments;
 use super::context::is_stderr_coloured;
 use super::demo::run_demo;
-use super::provision::run_provision;
+use super::provision::{corosync, repair, run_provision};
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
@@ -132,6 +132,9 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Drill(args)) => Box::pin(drill::drill(context, &args)).await?,
         Some(CliCommand::Wait(args)) => Box::pin(gates::wait(context, None, &args)).await?,
         Some(CliCommand::MayGo { name, gate }) => Box::pin(gates::wait(context, Some(&name), &gate)).await?,
+        Some(CliCommand::CorosyncConf(args)) => Box::pin(corosync::show(context, &args)).await?,
+        Some(CliCommand::Token(args)) => Box::pin(corosync::set_token(context, &args)).await?,
+        Some(CliCommand::ReplaceDisk(args)) => Box::pin(repair::replace_disk(context, &args)).await?,
         Some(CliCommand::Logs { name, query }) => logs::logs(context, &name, &query).await?,
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,

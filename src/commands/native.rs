@@ -19,7 +19,7 @@ const LACKING: &[NativeVerbs] = &[
     verbs(
         "pcs",
         "cluster",
-        "auth authkey cib cib-push cib-upgrade config corosync destroy disable edit enable kill link node reload report setup sync uidgid verify",
+        "auth authkey cib cib-push cib-upgrade config destroy disable edit enable kill link node reload report setup sync uidgid verify",
     ),
     verbs(
         "crm",
@@ -33,7 +33,7 @@ const LACKING: &[NativeVerbs] = &[
         "acl_group acl_target alert assist bundle cib commit edit erase filter get_property graph node ptest rename role rsc_template \
          rsc_ticket rsctest save schema set simulate tag template upgrade user validate-all verify xml",
     ),
-    verbs("crm", "corosync", "add-node del-node diff edit get log pull push reload set show"),
+    verbs("crm", "corosync", "add-node del-node diff edit get log pull push reload set"),
     verbs("crm", "node", "delete server status-attr"),
     verbs("pcs", "property", "defaults describe"),
     verbs("pcs", "quorum", "device expected-votes unblock update"),
@@ -48,6 +48,32 @@ const LACKING: &[NativeVerbs] = &[
     verbs("pcs", "stonith", "cleanup defaults disable enable refresh sbd update-scsi-devices"),
 ];
 
+const EDIT_COROSYNC: &str = "for the token: hatui corosync token MS; else edit corosync.conf on each node, check it with `corosync -t`, \
+     and run `corosync-cfgtool -R` twice on one node";
+
+/// The way for the commands that hatui has under another name, or for which pcs needs logins to pcsd on all nodes.
+const OTHER_WAYS: &[(&str, &str)] = &[
+    ("cluster config show", "hatui corosync show"),
+    ("cluster config", EDIT_COROSYNC),
+    ("corosync get", "hatui corosync show"),
+    ("corosync diff", "hatui corosync show"),
+    ("corosync set", EDIT_COROSYNC),
+    ("corosync edit", EDIT_COROSYNC),
+    (
+        "cluster link",
+        "edit ringN_addr of all nodes in each corosync.conf, then on one node: corosync-cfgtool -R; to change an address, first add a link with the new one",
+    ),
+    ("cluster reload", "on one node: corosync-cfgtool -R"),
+    ("cluster sync", "copy /etc/corosync/corosync.conf to each node, then on one node: corosync-cfgtool -R"),
+    ("cluster enable", "hatui provision complete; or on each node: systemctl enable corosync pacemaker"),
+    ("cluster disable", "on each node: systemctl disable corosync pacemaker"),
+    ("cluster setup", "hatui provision"),
+    ("cluster init", "hatui provision"),
+    ("cluster report", "hatui history prints the crm_report command for each incident"),
+    ("quorum device add", "hatui provision complete"),
+    ("quorum update", "hatui cluster stop; edit the section quorum in each corosync.conf; hatui cluster start"),
+];
+
 /// `None`: the words begin no such command. Its operands are not repeated, because they can be secrets.
 pub(super) fn lacking_command(operands: &str) -> Option<UserError> {
     let words = crate::syntax::without_tool(operands);
@@ -56,10 +82,10 @@ pub(super) fn lacking_command(operands: &str) -> Option<UserError> {
         let Some(name) = words.get(..length) else { continue };
         if (noun.is_empty() || name[0] == *noun) && verbs.split_whitespace().any(|verb| verb == name[length - 1]) {
             let (name, rest) = (name.join(" "), if words.len() > length { " ..." } else { "" });
-            return Some(UserError::usage(
-                format!("`{name}` is not supported"),
-                format!("on a node: {tool} {name}{rest}"),
-            ));
+            let is_begun = |start: &str| start.split(' ').eq(words.iter().take(start.split(' ').count()).copied());
+            let other = OTHER_WAYS.iter().find(|(start, _)| is_begun(start)).map(|(_, way)| (*way).to_owned());
+            let fix = other.unwrap_or_else(|| format!("on a node: {tool} {name}{rest}"));
+            return Some(UserError::usage(format!("`{name}` is not supported"), fix));
         }
     }
     None

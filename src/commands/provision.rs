@@ -4,11 +4,13 @@ mod apply;
 mod cluster_file;
 mod clusters;
 pub(super) mod complete;
+pub(super) mod corosync;
 mod failover_test;
 mod files;
 mod init;
 mod node_loss;
 mod prompt;
+pub(super) mod repair;
 mod wizard;
 
 use std::os::unix::fs::DirBuilderExt as _;

@@ -12,6 +12,7 @@ mod forecast;
 mod mistakes;
 mod operator;
 mod outage;
+mod repairs;
 mod services;
 
 use std::time::Duration;

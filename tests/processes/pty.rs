@@ -274,6 +274,8 @@ fn every_command_takes_the_nodes_before_and_after_it() {
             "what-if" => &["matrix"],
             "why" | "logs" => &["web"],
             "may-go" => &["ha-node-1"],
+            "token" => &["5000"],
+            "replace-disk" => &["store", "ha-node-1"],
             _ => &[],
         };
         let node = ["--node", "root@ha-node-1:22"];

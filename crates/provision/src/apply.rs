@@ -97,6 +97,8 @@ pub struct Apply {
     planned: Vec<Step>,
     pace: Pace,
     is_new: bool,
+    /// Whether a machine that cannot be read may be starting. Otherwise the plan alone judges it.
+    awaits_machines: bool,
 }
 
 /// What is waited for before the next plan.
@@ -164,7 +166,13 @@ impl Apply {
             planned: Vec::new(),
             pace: Pace::default(),
             is_new: false,
+            awaits_machines: true,
         }
+    }
+
+    /// For a change in which no machine starts.
+    pub(crate) fn without_waiting_for_machines(self) -> Self {
+        Self { awaits_machines: false, ..self }
     }
 
     /// Plans again from new facts, and starts the first phase that has steps.
@@ -216,6 +224,9 @@ impl Apply {
     fn obstacle(&self, facts: &Facts) -> Option<(String, WaitReason)> {
         if let Some(step) = facts.busy() {
             return Some((format!("a step still runs: {step}"), WaitReason::Step));
+        }
+        if !self.awaits_machines {
+            return None;
         }
         let host = facts
             .hosts

@@ -177,6 +177,8 @@ pub struct Machine {
     pub files: BTreeMap<String, File>,
     /// The node numbers in the Corosync membership; empty: Corosync does not run.
     pub members: Vec<u32>,
+    /// The values with which Corosync runs, by their keys; empty: unknown.
+    pub corosync_values: BTreeMap<String, String>,
     /// Whether the partition has quorum.
     pub quorate: bool,
     /// Whether a qdevice gives its vote to this node.

@@ -500,6 +500,9 @@ corosync() {
     [[ $id.$votes =~ ^[1-9][0-9]*\.[0-9]+$ ]] && members+=,$id
   done < <(printf '%s\n' "${said}")
   say corosync members="${members#,}" quorate=$quorate vote=$vote added=$added
+  # The key of the cluster stays here.
+  ask corosync-cmapctl totem. nodelist. quorum. runtime.config.totem.
+  [ $code != 0 ] || tell "$(grep -v '^totem\.key ' <<<"$said")" corosync-values
 }
 pacemaker() {
   local line name node= online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml

@@ -97,7 +97,7 @@ pub use plain_secrets::without_plain_secrets;
 use plan::is_recorded;
 pub use plan::{
     Check, Level, Phase, Plan, PlanState, Section, Step, complete, destroy, expected_host, fencing, forecast_steps,
-    host_key, is_new_machine, is_tested, plan, plan_erasing, record_failover_test, removal, replace,
+    host_key, is_new_machine, is_tested, plan, plan_erasing, record_failover_test, removal, repair, replace,
 };
 pub use plan::{Request, Task, Workstation, refused_values};
 pub use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};

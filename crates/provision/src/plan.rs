@@ -12,6 +12,7 @@ mod corosync_conf;
 mod destroy;
 mod disks;
 pub(crate) mod downtime;
+mod edits;
 mod erase;
 pub mod fencing;
 mod files;
@@ -31,6 +32,7 @@ mod prerequisites;
 mod qdevice;
 mod record;
 mod remove;
+pub mod repair;
 mod replace;
 mod request;
 mod resource_file;
@@ -71,6 +73,8 @@ pub struct Plan {
     pub steps: Vec<Step>,
     /// Whether the steps make all machines and the file system: nobody can be using the cluster, and its failover may be tested.
     pub is_new: bool,
+    /// What a repair is for: `set the token to 5000 ms`. `None`: the plan is for a whole cluster.
+    pub purpose: Option<String>,
 }
 
 impl Plan {

@@ -30,6 +30,8 @@ pub enum SessionGoal {
     ApplyAndTest,
     Apply,
     Destroy,
+    /// One change of a running cluster.
+    Repair,
 }
 
 /// An event for a session.
@@ -92,6 +94,7 @@ impl ProvisionSession {
     /// Begins with the review of the plan for these facts.
     pub fn new(spec: Arc<Spec>, planner: PlanFn, goal: SessionGoal, facts: Facts) -> Self {
         let (plan, apply) = (planner(&facts), Apply::new(spec.names(), PlanFn::clone(&planner)));
+        let apply = if goal == SessionGoal::Repair { apply.without_waiting_for_machines() } else { apply };
         Self { spec, planner, goal, stage: SessionStage::Review, plan, facts, apply, cancel: Cancel::No }
     }
 

@@ -68,7 +68,8 @@ pub fn exit_codes(name: &str) -> Vec<ExitMeaning> {
             UNREADABLE,
             exit(64, "The file or the command line is invalid"),
         ],
-        "provision complete" => {
+        "corosync-conf" => vec![DONE, UNREADABLE],
+        "provision complete" | "token" | "replace-disk" => {
             vec![DONE_OR_NEEDLESS, exit(1, "The dry run has steps"), FAILED, UNREADABLE, UNCONFIRMED]
         }
         "provision apply" => vec![

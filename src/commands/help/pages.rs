@@ -106,6 +106,7 @@ fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
         VerbKind::Reading => "All options: hatui status --help, hatui config --help, hatui agents --help",
         VerbKind::Saving => "To restore it: hatui config restore -h. All options: hatui config --help",
         VerbKind::Sequence => "All options: hatui rolling --help, hatui wait --help, hatui may-go --help",
+        VerbKind::Repair => "All options: hatui token --help, hatui replace-disk --help",
         _ => "hatui shows a preview and asks first. More options: hatui run --help",
     };
     paragraphs([
@@ -157,8 +158,9 @@ fn exit_code_list(name: &str) -> String {
 /// Each effect once, in its first spelling.
 fn all_actions() -> String {
     let mut effects = BTreeSet::new();
-    let changing =
-        VERBS.iter().filter(|verb| !matches!(verb.kind, VerbKind::Reading | VerbKind::Saving | VerbKind::Sequence));
+    let changing = VERBS.iter().filter(|verb| {
+        !matches!(verb.kind, VerbKind::Reading | VerbKind::Saving | VerbKind::Sequence | VerbKind::Repair)
+    });
     let verbs = changing.filter(|verb| effects.insert(verb.description));
     let usages = verbs.filter_map(|verb| Some(format!("{} {}", verb.names.first()?, verb.arguments)));
     let mut lines: Vec<_> = usages.map(|usage| usage.trim_end().to_owned()).collect();

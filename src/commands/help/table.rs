@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use clap::{Arg, Command};
 
+use crate::commands::provision::repair;
 use crate::commands::{backup, reading_verbs, rolling};
 use crate::model::units::capitalized;
 use crate::syntax::help::{VerbHelp, VerbKind, changing_verbs};
@@ -45,13 +46,13 @@ pub const TASKS: &[CommandGroup] = &[
         title: LOOK,
         common: &["status", "why", "what-if", "history", "logs", "config"],
         rare: &["events", "agents"],
-        aliases: &["ra", "quorum", "corosync"],
+        aliases: &["ra", "quorum", "corosync-conf"],
     },
     CommandGroup {
         title: OPERATE,
         common: &["resource", "node", "cluster", "drbd", "plan", "drill"],
-        rare: &["stonith", "run"],
-        aliases: &["move", "demote", "standby", "online", "rolling", "wait", "may-go"],
+        rare: &["stonith", "corosync", "run"],
+        aliases: &["move", "demote", "standby", "online", "rolling", "wait", "may-go", "token", "replace-disk"],
     },
     CommandGroup {
         title: CONFIGURE,
@@ -88,6 +89,9 @@ const EXAMPLES: &[&str] = &[
     "rolling --reboot if-needed -- /root/upgrade.sh",
     "wait --timeout 10min",
     "may-go ha-node-1",
+    "corosync-conf",
+    "token 5000",
+    "replace-disk store ha-node-2",
     "drill --dry-run",
     "drill --only move,power --client http://shop.example/ --report drill.md",
     "drill --stage",
@@ -113,7 +117,12 @@ const EXAMPLES: &[&str] = &[
 
 /// Every verb, from the tables that parse them.
 pub static VERBS: LazyLock<Vec<VerbHelp>> = LazyLock::new(|| {
-    reading_verbs::help().chain([backup::help()]).chain(changing_verbs()).chain(rolling::help()).collect()
+    reading_verbs::help()
+        .chain([backup::help()])
+        .chain(changing_verbs())
+        .chain(rolling::help())
+        .chain(repair::help())
+        .collect()
 });
 
 /// What a subcommand, noun or verb is for, in one line.
@@ -134,7 +143,7 @@ fn noun_summary(noun: &str) -> Option<&'static str> {
         "configure" => "change the configuration in the syntax of crmsh",
         "ra" => "list and describe agents, in the syntax of crmsh",
         "quorum" => "print the votes and the Corosync links, in the syntax of pcs",
-        "corosync" => "print the votes and the Corosync links, in the syntax of crmsh",
+        "corosync" => "print the links and corosync.conf, or change the token",
         _ => return None,
     })
 }
@@ -163,7 +172,7 @@ pub(super) fn after<'a>(noun: &str, name: &'a str) -> Option<&'a str> {
 pub(super) fn task_of(kind: VerbKind) -> &'static str {
     match kind {
         VerbKind::Reading => LOOK,
-        VerbKind::Action | VerbKind::Sequence => OPERATE,
+        VerbKind::Action | VerbKind::Sequence | VerbKind::Repair => OPERATE,
         VerbKind::Saving | VerbKind::Edit | VerbKind::StoredEdit => CONFIGURE,
     }
 }
@@ -177,7 +186,7 @@ pub(super) fn demo_option() -> Arg {
 /// The most used options of all such verbs, without the global ones.
 pub(super) fn shared_options(root: &Command, kind: VerbKind) -> impl Iterator<Item = &Arg> {
     let ids: &[&str] = match kind {
-        VerbKind::Reading | VerbKind::Saving => &["demo"],
+        VerbKind::Reading | VerbKind::Saving | VerbKind::Repair => &["demo"],
         VerbKind::Action | VerbKind::StoredEdit => &["yes", "confirm", "json", "demo"],
         VerbKind::Sequence => &["json", "demo"],
         VerbKind::Edit => &["force", "yes", "confirm", "json", "demo"],

@@ -88,7 +88,7 @@ async fn open_for_script(context: &Context, args: &CompleteArgs) -> Result<Optio
 }
 
 /// Its mistakes are found before the first login.
-fn answers_file(path: Option<&Path>) -> Result<FileText, UserError> {
+pub(super) fn answers_file(path: Option<&Path>) -> Result<FileText, UserError> {
     let mut file = FileText { path: PathBuf::new(), text: String::new(), kind: UserErrorKind::Usage };
     if let Some(path) = path {
         file.path.push(path);
@@ -102,7 +102,7 @@ fn answers_file(path: Option<&Path>) -> Result<FileText, UserError> {
 }
 
 /// As in a cluster file, a user other than root means sudo.
-fn use_sudo(selection: &mut Selection) {
+pub(super) fn use_sudo(selection: &mut Selection) {
     for node in &mut selection.nodes {
         let user = node.transport.ssh().and_then(|target| target.user.as_deref());
         node.options.sudo |=
@@ -110,20 +110,19 @@ fn use_sudo(selection: &mut Selection) {
     }
 }
 
-/// `None`: the nodes are not one whole cluster, and the refusal was printed.
-async fn open(
+/// The connections to the selected nodes, and their names.
+pub(super) fn connect(
     context: &Context,
     selection: &Selection,
-    file: FileText,
     purpose: Purpose,
-) -> Result<Option<OpenCluster>, UserError> {
+    clock: Clock,
+) -> Result<(Arc<Connections>, Vec<String>), UserError> {
     if selection.read_only && purpose == Purpose::Change {
         return Err(UserError::usage(
             "refused: this cluster is read-only",
             "remove `read-only` from its entry in clusters.toml",
         ));
     }
-    let clock = Clock::start();
     let mut endpoints: Vec<Endpoint> = Vec::new();
     for node in &selection.nodes {
         // The rules that are enough for the monitor do not allow the steps.
@@ -136,6 +135,18 @@ async fn open(
     let nodes =
         Arc::new(Connections::running(endpoints, names.clone(), &context.paths, clock).with_logins(!context.has_json));
     nodes.ask_in_background();
+    Ok((nodes, names))
+}
+
+/// `None`: the nodes are not one whole cluster, and the refusal was printed.
+async fn open(
+    context: &Context,
+    selection: &Selection,
+    file: FileText,
+    purpose: Purpose,
+) -> Result<Option<OpenCluster>, UserError> {
+    let clock = Clock::start();
+    let (nodes, names) = connect(context, selection, purpose, clock)?;
     let opened = describe(context, &nodes, &names, file, purpose, clock).await;
     if !matches!(opened, Ok(Some(_))) {
         nodes.close().await;

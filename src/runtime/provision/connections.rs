@@ -171,7 +171,7 @@ impl Connections {
     }
 
     /// Whether the machines are simulated. They get no secret of this host.
-    pub(super) fn is_simulated(&self) -> bool {
+    pub(crate) fn is_simulated(&self) -> bool {
         !self.targets.values().any(|target| matches!(target.transport, Transport::Ssh(_)))
     }
 

@@ -1,6 +1,7 @@
 //! The simulated machines of `hatui demo provision`, their faults, and the cluster that they become.
 
 use core::net::IpAddr;
+use std::sync::Arc;
 
 use super::{Connections, Endpoint};
 use crate::app::event::FaultOffer;
@@ -87,6 +88,16 @@ impl Demo {
             _ => {}
         }
     }
+}
+
+/// The connections to the cluster of the classic tutorial, and the names of its nodes.
+pub(crate) fn made_by_hand(
+    clock: Clock,
+    prepare: impl FnOnce(&mut SimulatedMachines),
+) -> (Arc<Connections>, Vec<String>) {
+    let (demo, connections) = Demo::made_by_hand(clock);
+    demo.machines.at_now(prepare);
+    (Arc::new(connections), demo.nodes.into())
 }
 
 /// Servers with a second network, and with old data on a second spare disk.

@@ -24,6 +24,7 @@ mod wizard_screen;
 pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
 pub(crate) use completion::RunningCluster;
 pub(crate) use connections::{Connections, Endpoint, proxy_command};
+pub(crate) use demo::made_by_hand;
 pub use demo::scenario_from_spec;
 pub(crate) use driver::run_steps;
 pub(crate) use known_hosts::KnownHosts;

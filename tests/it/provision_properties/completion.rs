@@ -49,7 +49,7 @@ const TRAITS: [&str; 20] = [
 ];
 
 #[derive(Debug, Clone)]
-struct Site {
+pub(super) struct Site {
     traits: Vec<&'static str>,
     volume: &'static str,
     declined: Vec<Part>,
@@ -63,7 +63,7 @@ fn site() -> impl Strategy<Value = Site> {
 }
 
 impl Site {
-    fn with(traits: &[&'static str]) -> Self {
+    pub(super) fn with(traits: &[&'static str]) -> Self {
         Self { traits: traits.to_vec(), volume: "store", declined: Vec::new(), order: 0 }
     }
 
@@ -160,12 +160,12 @@ impl Site {
         Deployment::new(Spec::of(&self.draft(&mut world)).unwrap(), world, keys, self.order)
     }
 
-    fn start(&self) -> Deployment {
+    pub(super) fn start(&self) -> Deployment {
         self.deploy(self.hand_made().build(START))
     }
 }
 
-fn read(world: &mut SimulatedMachines) -> Facts {
+pub(super) fn read(world: &mut SimulatedMachines) -> Facts {
     const NONCE: &str = "0123456789abcdef";
     let nodes = HandMade::NODES.map(|name| {
         let output = world.run(name, &facts_argv(NONCE, None), b"").1;
@@ -174,12 +174,12 @@ fn read(world: &mut SimulatedMachines) -> Facts {
     Facts { nodes: nodes.into(), ..Facts::default() }
 }
 
-fn machines(world: &mut SimulatedMachines) -> [Machine; 2] {
+pub(super) fn machines(world: &mut SimulatedMachines) -> [Machine; 2] {
     let facts = read(world);
     [0, 1].map(|index| facts.nodes[index].read().unwrap().clone())
 }
 
-fn run(world: &mut SimulatedMachines, node: &str, line: &str) -> String {
+pub(super) fn run(world: &mut SimulatedMachines, node: &str, line: &str) -> String {
     let mut arguments = line.split(' ');
     String::from_utf8(world.run(node, &Argv::new(arguments.next().unwrap()).args(arguments), b"").1).unwrap()
 }

@@ -6,8 +6,8 @@ use std::time::Duration;
 use hatui_base::wire::{Argv, Exit, sha256_hex};
 use hatui_provision::spec::{Node, Spec};
 use hatui_provision::{
-    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Step, destroy,
-    facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
+    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Request, Step,
+    destroy, facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui_sim::machines::{HOST, SimulatedMachines, StepFault};
 use hatui_ui::report::provision::provision_text;
@@ -39,7 +39,7 @@ pub(crate) enum Interruption {
 }
 
 /// The command.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) enum Task {
     #[default]
     Apply,
@@ -47,6 +47,7 @@ pub(crate) enum Task {
     Replace(usize),
     /// `destroy`, which keeps the data.
     Destroy,
+    Repair(hatui_provision::repair::Repair),
 }
 
 /// The machines of a cluster, and everything that was done there.
@@ -102,6 +103,13 @@ impl Deployment {
                 Task::Apply => None,
                 Task::Replace(at) => replace(&self.spec, &facts, &self.spec.nodes[at].name),
                 Task::Destroy => Some(destroy(&self.spec, &facts, &[])),
+                Task::Repair(ref repair) => {
+                    let task = hatui_provision::Task::Repair(repair.clone());
+                    Some(
+                        Request { task, permissions: self.allowed.clone(), ..Request::default() }
+                            .plan(&self.spec, &facts),
+                    )
+                }
             };
             let plan = first.unwrap_or_else(|| plan_erasing(&self.spec, &facts, &self.allowed));
             let descriptions: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.description).collect();

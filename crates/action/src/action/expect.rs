@@ -345,7 +345,8 @@ impl Expect {
             Self::DrbdAttached(..) => {
                 let has_disk = |copy: &VolumeCopy| {
                     let lost = [DiskState::Diskless, DiskState::Attaching, DiskState::Detaching, DiskState::Failed];
-                    copy.disk.as_ref().is_some_and(|disk| !lost.contains(disk))
+                    // A peer still reports the last state of a copy that is down.
+                    copy.self_reported && copy.disk.as_ref().is_some_and(|disk| !lost.contains(disk))
                 };
                 ExpectResult::of(has_copies && copies.all(has_disk), || format!("{name} has no disk on {node}"))
             }

@@ -33,7 +33,7 @@ impl FenceDelay {
 }
 
 /// A configured time: `5 s`, `1.65 s`.
-pub(crate) fn setting_value(length: Duration) -> String {
+pub fn setting_value(length: Duration) -> String {
     if length < Duration::from_mins(2) { format!("{} s", length.as_millis() as f64 / 1000.0) } else { span(length, 0) }
 }
 
@@ -68,6 +68,16 @@ pub(crate) fn fence_delay(situation: Situation<'_>, node: &NodeName) -> Option<F
         delay.add("priority-fencing-delay", option("priority-fencing-delay"));
     }
     Some(delay)
+}
+
+/// The longest time for which any fencing can wait before it begins.
+pub fn longest_fence_delay(cib: CibElement<'_>) -> Duration {
+    let nodes: Vec<NodeName> = cib.all("node").iter().map(|node| NodeName::new(node.get("uname"))).collect();
+    let mut longest = Duration::ZERO;
+    for device in cib.all("primitive").into_iter().filter(|primitive| primitive.is_fence_device()) {
+        longest = nodes.iter().map(|node| of_device(device, node).most).fold(longest, Duration::max);
+    }
+    longest + duration(cib.option("priority-fencing-delay"))
 }
 
 /// `pcmk_delay_base` can have a value for each node, and `pcmk_delay_max` includes it. `delay` is that of the agent.

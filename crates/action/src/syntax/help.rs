@@ -15,6 +15,8 @@ pub enum VerbKind {
     Action,
     /// It belongs to rolling maintenance, and is a subcommand under its second word.
     Sequence,
+    /// It works on the machines of a running cluster, and is a subcommand too.
+    Repair,
     /// It is a change of the configuration in the syntax of pcs or crmsh.
     Edit,
     /// It changes the configuration as a file or a record says.

@@ -96,6 +96,14 @@ impl EquipmentReport {
     pub fn name_stack_assets(&mut self, node: &NodeName) {
         self.name_stack_programs(node);
         let details = &mut self.equipment.details;
+        for file in self
+            .drbd_files
+            .iter()
+            .flatten()
+            .filter(|file| file.has_internal_metadata(node) && !file.has_several_volumes())
+        {
+            details.disks.extend(file.disk(node).map(|path| (DrbdName::new(&file.name), Text::new(path))));
+        }
         let mut name = |kind: AssetKind, value: &str, origin: String| {
             details.named.push(NamedAsset { asset: kind.named(value), origin: origin.into() });
         };
@@ -228,6 +236,9 @@ impl EquipmentReport {
             }
             ["package", name, version] => equipment.details.packages.extend([(name.into(), version.into())]),
             ["details", path, rights] => equipment.details.rights.extend([(path.into(), rights.into())]),
+            ["signatures", path, ref types @ ..] => {
+                equipment.details.signatures.insert(path.into(), types.iter().copied().map(Text::new).collect());
+            }
             ["content", path, ref line @ ..] => {
                 equipment.details.contents.entry(path.into()).or_default().push(configuration_line(&line.join("    ")));
             }

@@ -4,6 +4,7 @@
 #   package NAME VERSION
 #   details PATH USER:GROUP MODE    of each path that was asked for
 #   content PATH LINE               of a small text that any user may read
+#   signatures PATH TYPE...         of a disk that could be read
 #   logged LINE                     of Corosync, in the last five minutes
 
 # These differ on all nodes, are rewritten in normal use, or are hatui's own.
@@ -23,6 +24,12 @@ trouble() { # SECONDS
 
 details() {
   [[ -z ${in_trouble:-} || ${#present[@]} = 0 ]] || timeout 3 stat -L --printf 'details\t%n\t%U:%G %a\n' -- "${present[@]}"
+}
+
+signatures() { # PATH
+  local types
+  # shellcheck disable=SC2086
+  types=$(timeout 3 wipefs --noheadings --output TYPE -- "$1") && row signatures "$1" $types
 }
 
 # A file that only some users may read counts as a secret.

@@ -206,6 +206,12 @@ fn listener(text: &str) -> Option<SocketAddr> {
     Some(SocketAddr::new(address.parse().ok()?, port.parse().ok()?))
 }
 
+/// A line of `corosync-cmapctl`: `totem.token (u32) = 1000`.
+fn corosync_value(line: &str) -> Option<(String, String)> {
+    let (key, rest) = line.split_once(" (")?;
+    Some((key.to_owned(), rest.split_once(") =")?.1.trim().to_owned()))
+}
+
 fn layer(frame: &Frame) -> DiskLayer {
     DiskLayer {
         domain: text(frame, "domain"),
@@ -384,6 +390,10 @@ impl Machine {
     /// Adds a frame that only the checks of a plan need.
     fn add_planning_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
+            "corosync-values" => {
+                self.corosync_values =
+                    payload(frame).iter().flat_map(|text| text.lines()).filter_map(corosync_value).collect();
+            }
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),
             "vendors" => self.vendors = text(frame, "names"),

@@ -50,6 +50,10 @@ impl<'a> PlanBuilder<'a> {
         self.plan.is_new = true;
     }
 
+    pub(super) fn name_purpose(&mut self, purpose: String) {
+        self.plan.purpose = Some(purpose);
+    }
+
     pub(super) fn check(&mut self, level: Level, node: Option<&str>, what: String, fix: String) {
         self.plan.checks.push(Check { level, section: self.section, node: node.map(str::to_owned), what, fix });
     }

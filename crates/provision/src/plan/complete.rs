@@ -18,7 +18,7 @@ mod handover;
 mod preconditions;
 mod review;
 mod servers;
-mod text;
+pub(super) mod text;
 mod vote;
 
 use core::net::IpAddr;

@@ -3,6 +3,7 @@
 mod checks;
 mod limits;
 
+pub(super) use checks::{DRBD_TIMEOUT, POWER_OFF};
 use core::fmt::Write as _;
 use core::time::Duration;
 use std::collections::BTreeMap;

@@ -126,6 +126,10 @@ impl<'a> Planner<'a> {
         self.builder.mark_as_new();
     }
 
+    pub(super) fn name_purpose(&mut self, purpose: String) {
+        self.builder.name_purpose(purpose);
+    }
+
     /// Adds the result of a check.
     pub(super) fn check(&mut self, level: Level, node: Option<&str>, what: impl Into<String>, fix: impl Into<String>) {
         self.builder.check(level, node, what.into(), fix.into());

@@ -1,5 +1,6 @@
 //! What is asked of the planner, and the one way from there to a plan.
 
+use super::repair::{self, Repair};
 use super::{Check, Plan, Planner, Workstation, adopted, erase, gaps, machines, phases, record, workstation};
 use crate::spec::Spec;
 use crate::{Erasure, Facts};
@@ -28,6 +29,8 @@ pub enum Task {
     Test,
     /// Remove the cluster, and the data of these volumes.
     Destroy(Vec<String>),
+    /// One change of a running cluster.
+    Repair(Repair),
 }
 
 impl Request {
@@ -37,9 +40,14 @@ impl Request {
 
     /// The plan. Nothing changes it afterwards.
     pub fn plan(&self, spec: &Spec, facts: &Facts) -> Plan {
+        // Each repair names the facts that it cannot do without.
+        if let Task::Repair(repair) = &self.task {
+            return Planner::run(self, spec, facts, |planner| repair::steps(planner, repair));
+        }
         self.build(spec, facts, |planner| {
             match &self.task {
                 Task::Destroy(volumes) => super::destroy::steps(planner, volumes),
+                Task::Replace(node) if spec.is_adopted => adopted::refuse_replacement(planner, node),
                 Task::Replace(node) if super::replace::steps(planner, node) => {}
                 _ if spec.completion().is_some() => drop(super::complete::steps(planner)),
                 _ if spec.is_adopted => adopted::check(planner),

@@ -159,20 +159,34 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
     for &node_index in &volume.nodes {
         let Ok(copy) = NodeCopy::of(planner, volume, node_index) else { continue };
         if !copy.has_data() || (copy.replica.is_inconsistent() && copy.replica.is_connected()) {
-            let seconds = 10 + copy.disk.size / RESYNC_RATE;
-            let argv = Argv::new("sh").args(["-c", IS_SYNCED, "synced", &volume.name]);
-            let job = Job::Await(Duration::from_secs(seconds * 30), argv);
-            let synced = planner.step(
-                MachineId::Node(node_index),
-                format!("wait for the resync of {}", volume.name),
-                job,
-                seconds,
-            );
+            let synced = await_resync(planner, node_index, &volume.name, copy.disk.size);
             machines::delete_set_aside(planner, node_index, &volume.name, &[synced]);
         } else if copy.replica.is_up_to_date() && copy.replica.is_connected() {
             machines::delete_set_aside(planner, node_index, &volume.name, &[]);
         }
     }
+}
+
+/// Adds the step that waits until a copy of this many bytes is UpToDate.
+pub(super) fn await_resync(planner: &mut Planner<'_>, node_index: usize, name: &str, size: u64) -> usize {
+    let seconds = 10 + size / RESYNC_RATE;
+    let job = Job::Await(Duration::from_secs(seconds * 30), Argv::new("sh").args(["-c", IS_SYNCED, "synced", name]));
+    planner.step(MachineId::Node(node_index), format!("wait for the resync of {name}"), job, seconds)
+}
+
+/// The bytes of a disk that internal metadata leaves: it has 36 KiB, and for each peer a bit for each 4 KiB, in words of 64 bits.
+pub(super) fn capacity(disk_size: u64, peers: u8) -> u64 {
+    const BLOCK: u64 = 4096;
+    let bitmaps = disk_size.div_ceil(BLOCK).next_multiple_of(64) / 8 * u64::from(peers);
+    (disk_size / BLOCK * BLOCK).saturating_sub(bitmaps.next_multiple_of(BLOCK) + (36 << 10))
+}
+
+/// For how many peers new metadata gets room. More than the other copies have would not fit a disk of their size.
+fn peers_of_new_copy(planner: &Planner<'_>, volume: &Volume) -> u8 {
+    let copies = volume.nodes.iter().map(|index| planner.machines[*index].replica(&volume.name));
+    let known = copies.filter(|copy| !copy.is_new).map(|copy| copy.peers).max().filter(|peers| *peers > 0);
+    // Room for more copies would cost a downtime later.
+    known.unwrap_or(if uses_drbd9(planner, volume) { 3 } else { 1 })
 }
 
 /// Adds notes about the choices made for a new volume.
@@ -237,9 +251,8 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: 
     }
     planner.ensure_file_with_mode(node_index, &path, text, resource_file::mode(text));
     if let Some(disk) = disk.filter(|_| is_blank) {
-        // Room for more copies would cost a downtime later.
-        let argv =
-            Argv::new("drbdadm").args(["create-md", "--force"]).args(is_drbd9.then_some("--max-peers=3")).arg(name);
+        let peers = is_drbd9.then(|| format!("--max-peers={}", peers_of_new_copy(planner, volume)));
+        let argv = Argv::new("drbdadm").args(["create-md", "--force"]).args(peers).arg(name);
         let job = Job::Erase(ExpectedDisk { is_kept: disk.is_imported, ..ExpectedDisk::of(disk) }, argv);
         planner.step(place, format!("create DRBD metadata on {}", disk.path), job, 2);
     } else if let Some(disk) = disk.filter(|_| is_old) {

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::config::ConfigSection;
 use super::machine::{COROSYNC, SimMachine, sum};
-use super::replica::CopyData;
+use super::replica::{CopyData, usable};
 use super::service::{resources, value};
 use super::{CommandOutput, HOST, InitialMachine, PriorCluster, SimulatedMachines};
 use crate::pacemaker::xml::Element;
@@ -142,8 +142,8 @@ impl HandMade {
                 filesystem,
                 uuid: 1,
                 end: size,
-                size,
-                filled: size,
+                size: usable(size, 1),
+                filled: usable(size, 1),
                 ..CopyData::default()
             });
         }

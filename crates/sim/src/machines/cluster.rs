@@ -38,6 +38,8 @@ pub(super) struct Ring {
     /// The token timeout in milliseconds, and the one from which knet's timers were derived.
     pub(super) token: u64,
     pub(super) token_of_timers: u64,
+    /// The values of the file that it has read last.
+    values: BTreeMap<String, String>,
 }
 
 /// How a node got quorum alone. A reload or a restart of Corosync ends it.
@@ -48,6 +50,20 @@ enum ForcedQuorum {
 }
 
 impl Ring {
+    /// What `corosync-cmapctl` prints.
+    pub(super) fn values_in_force(&self) -> BTreeMap<String, String> {
+        let mut all = self.values.clone();
+        let consensus = all.get("totem.consensus").cloned().unwrap_or_else(|| (self.token * 6 / 5).to_string());
+        all.insert("runtime.config.totem.consensus".to_owned(), consensus);
+        all.insert("runtime.config.totem.token".to_owned(), self.token.to_string());
+        all.insert("nodelist.local_node_pos".to_owned(), "0".to_owned());
+        if matches!(self.kind[1].as_str(), "" | "knet") {
+            let timeout = (self.token_of_timers / 2).to_string();
+            all.insert("runtime.config.totem.interface.0.knet_ping_timeout".to_owned(), timeout);
+        }
+        all
+    }
+
     pub(super) fn force_quorum(&mut self) {
         self.forced = Some(ForcedQuorum::FewerExpected);
     }
@@ -91,6 +107,7 @@ impl SimMachine {
         self.ring = Some(Ring {
             token,
             token_of_timers: token,
+            values: file.by_key(""),
             since: now,
             number: node.get("nodeid").parse().map_err(|_| "nodeid is required")?,
             name: node.find("name").unwrap_or(&self.name).to_owned(),
@@ -376,8 +393,9 @@ impl SimulatedMachines {
             // Other settings are ignored, as is a file in which a link has another address.
             let new =
                 new.filter(|new| new.nodes.iter().all(|(name, own)| old.nodes.get(name).is_none_or(|was| was == own)));
-            let Ring { nodes, has_two_nodes, token, .. } = new.unwrap_or_else(|| old.clone());
-            machine.ring = Some(Ring { nodes, has_two_nodes, token, token_of_timers: old.token, forced: None, ..old });
+            let Ring { nodes, has_two_nodes, token, values, .. } = new.unwrap_or_else(|| old.clone());
+            machine.ring =
+                Some(Ring { nodes, has_two_nodes, token, values, token_of_timers: old.token, forced: None, ..old });
         }
         if members.is_empty() {
             CommandOutput::failed(1, "Could not initialize corosync configuration API error 2\n")

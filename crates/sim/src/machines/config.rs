@@ -1,5 +1,7 @@
 //! The configuration files of Corosync and DRBD, as their daemons read them.
 
+use std::collections::BTreeMap;
+
 /// A section: its values, and the sections in it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ConfigSection {
@@ -45,6 +47,23 @@ impl ConfigSection {
     /// The value of a key; empty if it is missing.
     pub(super) fn get(&self, key: &str) -> &str {
         self.values.iter().find(|(name, _)| name == key).map_or("", |(_, value)| value)
+    }
+
+    /// All values of corosync.conf, by the keys of `corosync-cmapctl`.
+    pub(super) fn by_key(&self, prefix: &str) -> BTreeMap<String, String> {
+        let own = self.values.iter().filter(|(key, _)| key != "linknumber" && key != "ringnumber");
+        let mut all: BTreeMap<_, _> = own.map(|(key, value)| (format!("{prefix}{key}"), value.clone())).collect();
+        for (number, section) in self.sections.iter().enumerate() {
+            let name = match section.name.as_str() {
+                "node" => format!("node.{number}"),
+                "interface" => {
+                    format!("interface.{}", section.find("linknumber").or(section.find("ringnumber")).unwrap_or("0"))
+                }
+                name => name.to_owned(),
+            };
+            all.extend(section.by_key(&format!("{prefix}{name}.")));
+        }
+        all
     }
 
     /// The sections with this name.

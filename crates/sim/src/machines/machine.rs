@@ -103,6 +103,8 @@ pub(super) struct SimDisk {
     pub(super) kind: &'static str,
     /// The signatures of foreign data on the disk.
     pub(super) signatures: Vec<String>,
+    /// Whether its first blocks have data without a signature, as after `wipefs`.
+    pub(super) has_old_bytes: bool,
     /// The size of the foreign file system, if it is smaller than the disk.
     pub(super) filled: u64,
     /// The mount points of the disk, or the devices on it.

@@ -3,7 +3,7 @@
 use core::net::IpAddr;
 
 use super::SimulatedMachines;
-use super::machine::{Power, SimDisk, SimMachine};
+use super::machine::{NO_DISK, Power, SimDisk, SimMachine};
 use super::pool::{self, PoolVolume};
 use crate::FencePlatform;
 
@@ -74,6 +74,17 @@ impl SimulatedMachines {
         }
     }
 
+    /// The data disk of a machine that runs fails, and a blank one of this size takes its place. DRBD goes on without a disk.
+    pub fn hot_swap_disk(&mut self, hostname: &str, size: u64) {
+        let Some(at) = self.index_of(hostname) else { return };
+        let machine = &mut self.machines[at];
+        let Some(index) = machine.disk("/dev/vdb") else { return };
+        machine.disks[index] = SimDisk::new("/dev/vdb", &format!("{}-new", machine.disks[index].serial), size);
+        for up in machine.replicas.values_mut().filter(|up| up.disk == index) {
+            up.disk = NO_DISK;
+        }
+    }
+
     /// Reboots a machine with a new blank disk that gets the kernel name of its first data disk.
     pub fn renumber_disks(&mut self, hostname: &str) {
         let Some(at) = self.index_of(hostname).filter(|at| self.has_power(*at)) else { return };
@@ -133,6 +144,11 @@ impl SimulatedMachines {
             let disks = host.domains.get(hostname).into_iter().flat_map(|domain| &domain.disks);
             disks.flat_map(|[_, path, _]| host.chain(path)).any(|path| !host.volumes.contains_key(&path))
         })
+    }
+
+    /// Lets all files count as the owner's.
+    pub fn forget_written_files(&mut self) {
+        self.machines.iter_mut().for_each(|machine| machine.record.clear());
     }
 
     /// Puts files of someone else into a folder of a machine.

@@ -28,6 +28,8 @@ pub(super) struct CopyData {
     pub(super) directories: BTreeMap<String, SimData>,
     /// Whether its metadata has the format of DRBD 9.
     pub(super) is_drbd_9: bool,
+    /// The bitmaps that it has beyond the first.
+    pub(super) further_peers: u8,
     /// Where its metadata ends on the disk, the size of the replicated device, and that of the file system; in bytes.
     pub(super) end: u64,
     pub(super) size: u64,
@@ -35,6 +37,10 @@ pub(super) struct CopyData {
 }
 
 impl CopyData {
+    pub(super) fn peers(&self) -> u8 {
+        1 + self.further_peers
+    }
+
     /// Whether it has everything that another copy has.
     fn covers(&self, other: &Self) -> bool {
         self.writes.is_superset(&other.writes) && (self.filesystem.is_some() || other.filesystem.is_none())
@@ -121,7 +127,7 @@ impl SimulatedMachines {
             least = least.min(disk.size);
             disk.data.iter_mut().for_each(|data| data.end = disk.size);
         }
-        self.replicate(at, name, |data| data.size = usable(least));
+        self.replicate(at, name, |data| data.size = usable(least, data.peers()));
         CommandOutput::ok("", 1)
     }
 
@@ -209,14 +215,21 @@ impl SimulatedMachines {
                 if own == other || !own.is_complete {
                     continue;
                 }
-                if !other.is_complete || own.covers(other) {
+                // DRBD drops the connection to a disk that is too small.
+                let fits = usable(other.end, other.peers()) >= own.size || !other.is_new;
+                if fits && (!other.is_complete || own.covers(other)) {
                     let own = own.clone();
                     let since = |at: usize| self.machines[at].replicas.get(&name).map(|up| up.since);
                     let is_done = since(at).max(since(peer)).is_some_and(|began| self.now >= began + RESYNC);
                     if is_done && let Some(data) = self.machines[peer].copy_mut(&name) {
-                        *data = CopyData { end: data.end, is_drbd_9: data.is_drbd_9, ..own };
+                        *data = CopyData {
+                            end: data.end,
+                            is_drbd_9: data.is_drbd_9,
+                            further_peers: data.further_peers,
+                            ..own
+                        };
                     }
-                } else if !other.covers(own) {
+                } else if !fits || !other.covers(own) {
                     for at in [at, peer] {
                         if let Some(up) = self.machines[at].replicas.get_mut(&name) {
                             up.is_standalone = true;
@@ -245,7 +258,11 @@ impl SimulatedMachines {
         };
         let has = |option: &str| args.contains(&option);
         match verb {
-            "create-md" => self.create_metadata(at, disk, has("--force")),
+            "create-md" => {
+                let peers = args.iter().find_map(|word| word.strip_prefix("--max-peers=")?.parse().ok());
+                self.create_metadata(at, disk, has("--force"), peers.unwrap_or(1))
+            }
+            "attach" => self.attach(at, name, disk),
             "wipe-md" if self.machines[at].replicas.contains_key(name) => {
                 CommandOutput::failed(20, "Device is configured!\n")
             }
@@ -278,7 +295,7 @@ impl SimulatedMachines {
         }
     }
 
-    fn create_metadata(&mut self, at: usize, index: usize, force: bool) -> CommandOutput {
+    fn create_metadata(&mut self, at: usize, index: usize, force: bool, peers: u8) -> CommandOutput {
         let disk = &self.machines[at].disks[index];
         if self.machines[at].replicas.values().any(|up| up.disk == index) {
             return CommandOutput::failed(
@@ -296,7 +313,7 @@ impl SimulatedMachines {
                 format!("{why}Operation refused.\nCommand 'drbdmeta' terminated with exit code 40\n"),
             );
         }
-        if !force && !disk.detected_signatures().is_empty() {
+        if !force && (disk.has_old_bytes || !disk.detected_signatures().is_empty()) {
             return CommandOutput::failed(
                 1,
                 "Do you really want to overwrite the existing meta-data?\nOperation canceled.\n",
@@ -308,7 +325,7 @@ impl SimulatedMachines {
         // A file system that was there stays where it is.
         let imported = core::mem::take(&mut disk.signatures).pop().filter(|_| disk.filled > 0);
         let (writes, end, size, filled) =
-            (imported.iter().map(|_| 0).collect(), disk.size, usable(disk.size), disk.filled);
+            (imported.iter().map(|_| 0).collect(), disk.size, usable(disk.size, peers), disk.filled);
         let uuid = disk.data.as_ref().map_or(0, |data| data.uuid);
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
         disk.data = Some(CopyData {
@@ -319,6 +336,7 @@ impl SimulatedMachines {
             uuid,
             writes,
             is_drbd_9: is_nine,
+            further_peers: peers.saturating_sub(1),
             end,
             size,
             filled,
@@ -370,6 +388,24 @@ impl SimulatedMachines {
         };
         self.machines[at].replicas.insert(name.to_owned(), up);
         CommandOutput::ok("", 1)
+    }
+
+    /// Gives a resource that runs without a disk its disk.
+    fn attach(&mut self, at: usize, name: &str, disk: usize) -> CommandOutput {
+        let (now, machine) = (self.now, &mut self.machines[at]);
+        let has_metadata = machine.disks.get(disk).is_some_and(|disk| disk.data.is_some());
+        match machine.replicas.get_mut(name) {
+            None => CommandOutput::failed(10, "0: Failure: (127) Device minor not allocated\n"),
+            Some(up) if up.disk != NO_DISK => {
+                CommandOutput::failed(10, "0: Failure: (124) Device is attached to a disk\n")
+            }
+            Some(_) if !has_metadata => CommandOutput::failed(255, "No valid meta data found\n"),
+            Some(up) => {
+                // The connection stays, and the resync begins now.
+                (up.disk, up.since) = (disk, now.before(CONNECT));
+                CommandOutput::ok("", 1)
+            }
+        }
     }
 
     /// Declares two new copies equal. Both must be connected, and never have had data.
@@ -460,8 +496,8 @@ impl SimulatedMachines {
 }
 
 /// The size of a disk without the metadata.
-fn usable(size: u64) -> u64 {
-    size - size / 32768 - (36 << 10)
+pub(super) fn usable(size: u64, peers: u8) -> u64 {
+    (size - (size.div_ceil(32768) * u64::from(peers)).next_multiple_of(4096) - (36 << 10)) / 4096 * 4096
 }
 
 /// The error output of DRBD for a refused state change.

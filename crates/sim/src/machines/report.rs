@@ -2,6 +2,7 @@
 
 use super::data::DEFAULT_SITE;
 use super::machine::{SECRET_FILE, SECRET_MARK, is_resource, sum};
+use super::replica::CopyData;
 use super::{ReadFault, SimulatedMachines, packages, pool};
 
 /// Collects frames: `@hatui NONCE KIND KEY=VALUE… [bytes=N]`, and the payload.
@@ -191,8 +192,9 @@ impl SimulatedMachines {
                 Some(_) => "Secondary",
             };
             report.line(&format!(
-                "replica name={name} format={} size={} new={} role={role} disk={} connection={} filesystem={} generation={} clean={}",
+                "replica name={name} format={} peers={} size={} new={} role={role} disk={} connection={} filesystem={} generation={} clean={}",
                 data.map_or(0, |data| 8 + u8::from(data.is_drbd_9)),
+                data.map_or(0, CopyData::peers),
                 machine.copy(&name).map_or(0, |data| data.size),
                 yes_no(data.is_some_and(|data| data.is_new)),
                 self.disk_state(at, &name),
@@ -258,6 +260,9 @@ impl SimulatedMachines {
                 yes_no(self.has_vote(at)),
                 yes_no(self.has_added_vote(at))
             ));
+            let values = self.machines[at].ring.iter().flat_map(super::cluster::Ring::values_in_force);
+            let lines: Vec<_> = values.map(|(key, value)| format!("{key} (str) = {value}")).collect();
+            report.payload("corosync-values", lines.join("\n").as_bytes());
         }
         if let Some(cib) = &self.machines[at].cib {
             report.line(&format!("revision admin_epoch={}", super::cluster::admin_epoch(cib)));

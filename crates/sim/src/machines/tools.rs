@@ -86,6 +86,9 @@ impl SimulatedMachines {
             "mkfs.ext4" => self.mkfs(at, "ext4", args),
             "mkfs.xfs" => self.mkfs(at, "xfs", args),
             "wipefs" if has("--all") || has("-a") => self.wipe(at, args.last().copied().unwrap_or_default()),
+            "dd" if let Some(path) = args.iter().find_map(|word| word.strip_prefix("of=")) => {
+                self.clear_start(at, path)
+            }
             "virsh" => self.virsh(at, args, input),
             "hatui-fence" => self.fence_keys(at, args, input),
             _ if name.starts_with("fence_") => self.fence(at, name, input),
@@ -155,7 +158,13 @@ impl SimulatedMachines {
                     ring.is_some_and(|ring| token.parse() == Ok(ring.token) && ring.token_of_timers == ring.token);
                 CommandOutput::failed(u8::from(!fits), "")
             }
-            [_, _, "in-sync", name] => CommandOutput::failed(u8::from(self.connection(at, name) != "Connected"), ""),
+            [_, _, "in-force", key, value] => {
+                let values = self.machines[at].ring.as_ref().map_or_default(super::cluster::Ring::values_in_force);
+                CommandOutput::failed(u8::from(values.get(key).is_none_or(|own| own != value)), "")
+            }
+            [_, _, "in-sync" | "connected", name] => {
+                CommandOutput::failed(u8::from(self.connection(at, name) != "Connected"), "")
+            }
             _ if has("synced") => {
                 let state = self.disk_state(at, args.last().copied().unwrap_or_default());
                 CommandOutput::failed(u8::from(state != "UpToDate"), "")
@@ -232,7 +241,18 @@ impl SimulatedMachines {
         }
         self.overwrite(at, disk);
         let disk = &mut self.machines[at].disks[disk];
-        (disk.signatures, disk.data) = (Vec::new(), None);
+        (disk.signatures, disk.data, disk.has_old_bytes) = (Vec::new(), None, true);
+        CommandOutput::ok("", 1)
+    }
+
+    /// `dd` with zeros for the start of a disk. Of the signatures, it would leave only those at the end.
+    fn clear_start(&mut self, at: usize, path: &str) -> CommandOutput {
+        let Some(index) = self.machines[at].disk(path) else {
+            return CommandOutput::failed(1, format!("dd: failed to open '{path}': No such file or directory\n"));
+        };
+        self.overwrite(at, index);
+        let disk = &mut self.machines[at].disks[index];
+        (disk.signatures, disk.data, disk.has_old_bytes) = (Vec::new(), None, false);
         CommandOutput::ok("", 1)
     }
 

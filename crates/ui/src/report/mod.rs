@@ -8,6 +8,7 @@ pub mod changes;
 pub mod check;
 pub mod completion;
 pub mod config;
+pub mod corosync;
 mod current;
 pub mod drill;
 mod events;

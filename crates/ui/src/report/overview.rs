@@ -48,11 +48,13 @@ pub(crate) fn overview_with_machines(
         let downtimes =
             downtimes.map(|check| check.node.map_or(check.what.clone(), |node| format!("{node}: {}", check.what)));
         let test = tests_failover.then(|| "the new service, by its failover test: nodes are powered off".to_owned());
-        let formatted = with_effect(StepEffect::Formats).filter_map(|step| formatted_disk(spec, step));
+        let mut formatted: Vec<String> =
+            with_effect(StepEffect::Formats).filter_map(|step| formatted_disk(spec, step)).collect();
+        formatted.dedup();
         row(&mut lines, "destroys", Tone::Bad, &or_nothing(described(StepEffect::Destroys)));
         row(&mut lines, "cannot undo", Tone::Warn, &described(StepEffect::Irreversible));
         row(&mut lines, "interrupts", Tone::Warn, &or_nothing(downtimes.chain(test).collect()));
-        row(&mut lines, "formats", Tone::Warn, &formatted.collect::<Vec<_>>());
+        row(&mut lines, "formats", Tone::Warn, &formatted);
         if plan.steps.iter().any(Step::asks_fence_device) {
             row(&mut lines, "fences", Tone::Plain, &plugs(spec, listed));
         }
@@ -60,7 +62,7 @@ pub(crate) fn overview_with_machines(
         if !changes.is_empty() {
             let texts: Vec<String> = changes.into_iter().map(|change| change.what).collect();
             row(&mut lines, "changes", Tone::Plain, &texts);
-        } else if plan.steps.len() <= FEW_STEPS {
+        } else if plan.steps.len() <= FEW_STEPS || plan.purpose.is_some() {
             row(
                 &mut lines,
                 "steps",

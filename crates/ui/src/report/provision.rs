@@ -86,7 +86,9 @@ pub(super) fn headline(spec: &Spec, plan: &Plan, test: Option<Duration>) -> Line
         PlanState::Done if spec.completion().is_some() && count_at(Level::Warning) > 0 => {
             format!("nothing to do for hatui; {} left", count(count_at(Level::Warning), "warning"))
         }
-        PlanState::Done if spec.is_adopted && spec.completion().is_none() => "as in its file".to_owned(),
+        PlanState::Done if spec.is_adopted && spec.completion().is_none() && plan.purpose.is_none() => {
+            "as in its file".to_owned()
+        }
         PlanState::Done => "nothing to do".to_owned(),
         PlanState::Drifted => format!("{} from its file", count(count_at(Level::Drift), "difference")),
         PlanState::Due => {
@@ -100,7 +102,8 @@ pub(super) fn headline(spec: &Spec, plan: &Plan, test: Option<Duration>) -> Line
     } else if count_at(Level::Downtime) > 0 && !plan.is_refused() {
         headline += ", with downtime";
     }
-    Line::of(Tone::Title, format!("{}: {headline}", spec.name))
+    let purpose = plan.purpose.as_ref().map_or_default(|purpose| format!("{}: ", Text::new(purpose)));
+    Line::of(Tone::Title, format!("{}: {purpose}{headline}", spec.name))
 }
 
 /// The checks as text, each with its fix.

@@ -245,7 +245,7 @@ impl EquipmentQuery {
         if context.cluster.past().is_none() {
             return BTreeSet::new();
         }
-        let mut assets = TroubledNode::assets(&self.troubled_nodes, &self.needs, &self.equipments());
+        let mut assets = TroubledNode::assets(&self.troubled_nodes, &self.needs, &self.equipments(), &context.cluster);
         let comparisons = context.cluster.readiness().inspection.troubles.iter();
         assets.extend(comparisons.filter(|_| context.wanted.file_texts).flat_map(TroubleComparison::content_assets));
         assets

@@ -42,6 +42,8 @@ pub enum AssetKind {
     Trouble,
     /// The lines of a file.
     Content,
+    /// The signatures on a disk.
+    Signatures,
     /// What Corosync has logged in the last minutes, at any level.
     Log,
 }
@@ -93,7 +95,7 @@ impl Asset {
 }
 
 impl AssetKind {
-    const ALL: [Self; 19] = [
+    const ALL: [Self; 20] = [
         Self::Agent,
         Self::Unit,
         Self::Program,
@@ -112,6 +114,7 @@ impl AssetKind {
         Self::Address,
         Self::Trouble,
         Self::Content,
+        Self::Signatures,
         Self::Log,
     ];
 
@@ -136,6 +139,7 @@ impl AssetKind {
             Self::Address => "address",
             Self::Trouble => "trouble",
             Self::Content => "content",
+            Self::Signatures => "signatures",
             Self::Log => "log",
         }
     }

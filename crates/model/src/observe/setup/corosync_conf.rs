@@ -77,6 +77,16 @@ impl CorosyncConf {
         self.settings.retain(|path, _| !keys.contains(&key_of(path)));
     }
 
+    /// All values, by the keys that `corosync-cmapctl` has for them.
+    pub fn by_runtime_key(&self) -> BTreeMap<String, String> {
+        let mut all: BTreeMap<_, _> =
+            self.settings.iter().map(|(path, value)| (path.replace(' ', "."), value.clone())).collect();
+        for (number, node) in self.nodes.iter().enumerate() {
+            all.extend(node.iter().map(|(key, value)| (format!("nodelist.node.{number}.{key}"), value.clone())));
+        }
+        all
+    }
+
     /// A value outside the node list; empty if it is missing.
     pub fn option(&self, key: &str) -> &str {
         self.options.get(key).map_or("", String::as_str)

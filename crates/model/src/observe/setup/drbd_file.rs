@@ -113,6 +113,12 @@ impl ConfiguredResource {
         self.setting(node, "disk").filter(|disk| *disk != "none")
     }
 
+    pub fn has_internal_metadata(&self, node: &str) -> bool {
+        self.setting(node, "meta-disk")
+            .or_else(|| self.setting(node, "flexible-meta-disk"))
+            .is_none_or(|disk| disk == "internal")
+    }
+
     /// The number at the end of a setting of a node: its minor for `device`, its port for `address`, its `node-id`.
     pub fn number(&self, node: &str, key: &str) -> Option<u32> {
         last_number(self.setting(node, key)?)

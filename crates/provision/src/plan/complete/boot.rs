@@ -143,7 +143,7 @@ impl Completer<'_, '_> {
                 new.extend([if mounts_by_itself(line, directories, files) { COMMENT } else { "" }, line]);
             }
             if new != old && self.offer(Part::Boot) {
-                self.amend(
+                self.planner.amend(
                     index,
                     FSTAB,
                     &new,

@@ -123,7 +123,7 @@ impl Completer<'_, '_> {
                 text = with_corosync_value(&text, "quorum", 0, setting.key, setting.safe_value).unwrap_or(text);
                 changed.extend(Some(setting).filter(|setting| !changed.contains(setting)));
             }
-            self.amend(index, COROSYNC_CONF, &text, "make a lone node wait for its peer", &CHECK);
+            self.planner.amend(index, COROSYNC_CONF, &text, "make a lone node wait for its peer", &CHECK);
         }
         if !changed.is_empty() {
             let new = joined(changed.iter().map(|one| format!("{}: {}", one.key, one.safe_value)), " and ");
@@ -155,7 +155,7 @@ impl Completer<'_, '_> {
             self.mark(RELOAD);
             for index in self.planner.spec.node_indexes() {
                 if let Some(text) = with_corosync_value(&self.corosync_text(index), "quorum", 0, "two_node", "1") {
-                    self.amend(index, COROSYNC_CONF, &text, "set two_node", &CHECK);
+                    self.planner.amend(index, COROSYNC_CONF, &text, "set two_node", &CHECK);
                 }
             }
             let undo = "in each corosync.conf: two_node: 0; then on one node: corosync-cfgtool -R";
@@ -355,7 +355,7 @@ impl Completer<'_, '_> {
         }
         for &index in &all {
             match self.changed_text(index, change) {
-                Some(text) => self.amend(index, COROSYNC_CONF, &text, change.purpose(), &CHECK),
+                Some(text) => self.planner.amend(index, COROSYNC_CONF, &text, change.purpose(), &CHECK),
                 None => {
                     self.planner.refuse(index, "corosync.conf has a node that was not read", "compare their files");
                 }

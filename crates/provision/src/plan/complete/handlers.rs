@@ -166,7 +166,7 @@ impl Completer<'_, '_> {
         self.planner.mark_due(index, &marker);
         let check: Vec<&str> =
             ["has_drbd_options", name].into_iter().chain(options.iter().map(|one| one.key)).collect();
-        self.amend(index, path, &text, &format!("set the fencing of {name}"), &check);
+        self.planner.amend(index, path, &text, &format!("set the fencing of {name}"), &check);
         // `adjust` would also detach or disconnect, if the owner has changed a disk or an address in the file.
         // The drbdadm of 8.4 passes no option of the file with this verb.
         let load = |policy: &str| {

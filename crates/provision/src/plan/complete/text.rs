@@ -9,7 +9,13 @@ fn indent_of(line: &str) -> &str {
 }
 
 /// corosync.conf with a value in the `nth` section of a name. `None`: it has no such section.
-pub(super) fn with_corosync_value(text: &str, section: &str, nth: usize, key: &str, value: &str) -> Option<String> {
+pub(in crate::plan) fn with_corosync_value(
+    text: &str,
+    section: &str,
+    nth: usize,
+    key: &str,
+    value: &str,
+) -> Option<String> {
     let mut lines: Vec<String> = text.split_terminator('\n').map(str::to_owned).collect();
     let start = (0..lines.len()).filter(|index| opened_section(&lines[*index]) == Some(section)).nth(nth)?;
     let mut last_value = start;
@@ -39,6 +45,23 @@ pub(super) fn with_corosync_value(text: &str, section: &str, nth: usize, key: &s
         lines.insert(last_value + 1, format!("{}{deeper}{key}: {value}", indent_of(&lines[last_value])));
     }
     Some(lines.join("\n") + "\n")
+}
+
+/// corosync.conf without a value of a section at its top level.
+pub(in crate::plan) fn without_corosync_value(text: &str, section: &str, key: &str) -> String {
+    let mut open: Vec<&str> = Vec::new();
+    let mut kept = String::new();
+    for line in text.split_inclusive('\n') {
+        if let Some(name) = opened_section(line) {
+            open.push(name);
+        } else if line.trim_start().starts_with('}') {
+            open.pop();
+        } else if open == [section] && line.split_once(':').is_some_and(|(name, _)| name.trim() == key) {
+            continue;
+        }
+        kept.push_str(line);
+    }
+    kept
 }
 
 /// corosync.conf with an inner section at the end of the first section of a name. `None`: it has no such section.

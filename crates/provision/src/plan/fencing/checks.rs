@@ -16,9 +16,9 @@ use crate::plan::{Level, Planner};
 use crate::spec::{Agent, Secret, Value};
 
 /// The time to turn off a node, in seconds.
-const POWER_OFF: u32 = 5;
+pub(in crate::plan) const POWER_OFF: u32 = 5;
 /// How long DRBD waits for the fencing of its peer before it gives up, in seconds.
-const DRBD_TIMEOUT: u32 = 90;
+pub(in crate::plan) const DRBD_TIMEOUT: u32 = 90;
 
 /// Refuses devices that would not stop their node, or would show a secret.
 pub(in crate::plan) fn check_devices(planner: &mut Planner<'_>) {

@@ -1,6 +1,6 @@
 //! Why nothing may be written to the disks of a volume.
 
-use super::{NodeCopy, start, uses_drbd9};
+use super::{NodeCopy, capacity, peers_of_new_copy, start, uses_drbd9};
 use crate::Erasure;
 use crate::plan::{Planner, grow, replace};
 use crate::spec::{Volume, reserved};
@@ -17,7 +17,7 @@ pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCop
         .node_indexes()
         .find_map(|index| machine_obstacle(planner, volume, index).map(|(what, fix)| (Some(index), what, fix)));
     of_machine
-        .or_else(|| copies_obstacle(planner, &volume.name, copies))
+        .or_else(|| copies_obstacle(planner, volume, copies))
         .or_else(|| content_obstacle(planner, volume, copies))
         .or_else(|| lost_copy_obstacle(planner, &volume.name, copies))
         .or_else(|| quorum_obstacle(planner, volume))
@@ -126,7 +126,8 @@ fn quorum_obstacle(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     })
 }
 
-fn copies_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
+fn copies_obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
+    let name = volume.name.as_str();
     let is_shared = |copy: &&NodeCopy| {
         let link = &copy.disk.link;
         WORLD_WIDE.iter().any(|start| link.starts_with(start))
@@ -143,12 +144,11 @@ fn copies_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Op
         let what = format!("{name} is {state}: it may lack the latest writes, and the other disk is blank");
         return Some((Some(copy.node_index), what, format!("make this copy UpToDate first: drbdadm status {name}")));
     }
-    // The metadata needs a bit for each 4 KiB.
-    let needed = with_data().map(|copy| copy.replica.size.saturating_add(copy.replica.size >> 15));
-    let imported = copies.iter().filter(|copy| copy.disk.is_imported).map(|copy| copy.disk.size);
-    let needed = needed.chain(imported).max().unwrap_or(0);
-    if let Some(copy) = blank().find(|copy| copy.disk.size < needed) {
-        let what = format!("{} is too small for {name}: {} of {needed} bytes", copy.disk.path, copy.disk.size);
+    let room = |copy: &NodeCopy| capacity(copy.disk.size, peers_of_new_copy(planner, volume));
+    let imported = copies.iter().filter(|copy| copy.disk.is_imported).map(room);
+    let needed = with_data().map(|copy| copy.replica.size).chain(imported).max().unwrap_or(0);
+    if let Some(copy) = blank().find(|copy| room(copy) < needed) {
+        let what = format!("{} is too small for {name}: room for {} of {needed} bytes", copy.disk.path, room(copy));
         return Some((Some(copy.node_index), what, "use a larger disk".to_owned()));
     }
     // An interrupted change of the secret or of the addresses separates the copies until it is completed.

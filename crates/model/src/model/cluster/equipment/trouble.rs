@@ -11,9 +11,10 @@ use crate::model::cluster::open_incident::PastIncident;
 use crate::model::cluster::reducer::Cluster;
 use crate::model::tools::assets::{Asset, AssetKind};
 use crate::model::values::fixes::{Fix, fix};
-use crate::model::values::ids::{NodeName, ResourceId};
+use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::model::values::units::{count, format_seconds, joined};
+use crate::model::{DiskState, argv};
 use crate::wire::Stamp;
 
 const MOST_TROUBLED: usize = 4;
@@ -27,6 +28,10 @@ const JUST_BEFORE: Duration = Duration::from_mins(15);
 pub(crate) struct NodeInventory {
     /// What the files of Corosync and DRBD name for it.
     pub(crate) named: Vec<NamedAsset>,
+    /// The disk of each DRBD resource whose metadata is on that disk.
+    pub(crate) disks: BTreeMap<DrbdName, Text>,
+    /// By disk. One that is missing here was not read.
+    pub(crate) signatures: BTreeMap<Text, BTreeSet<Text>>,
     /// The newest first.
     pub(crate) changed: Vec<ChangedFile>,
     pub(crate) packages: BTreeMap<Text, Text>,
@@ -70,6 +75,8 @@ pub struct TroubleComparison {
     pub changed_files: Vec<Text>,
     /// What gives the node that which it lacks.
     pub(crate) fixes: Vec<Fix>,
+    /// What fills a disk of DRBD that has no signature.
+    pub(crate) blank_disk_fix: Option<Fix>,
     /// What differs on most pairs of nodes, or has changed on both.
     pub background: Vec<Text>,
     pub files: Vec<DifferingFile>,
@@ -85,6 +92,16 @@ pub struct DifferingFile {
 }
 
 impl Cluster {
+    fn has_attached_disk(&self, name: &DrbdName, node: &NodeName) -> bool {
+        let mut copies = self
+            .state()
+            .replicas
+            .iter()
+            .filter(|replica| replica.name == *name)
+            .flat_map(|replica| replica.copies_on(node));
+        copies.any(|copy| copy.self_reported && copy.disk.as_ref().is_some_and(|disk| *disk != DiskState::Diskless))
+    }
+
     /// The node of the first failure comes first.
     pub fn troubled_nodes(&self, now: Stamp) -> Vec<TroubledNode> {
         let mut all: Vec<TroubledNode> = Vec::new();
@@ -114,6 +131,11 @@ impl Cluster {
                 add(&probe.node, Some(&probe.resource), self.time_of_failure(probe).unwrap_or(newest));
             }
         }
+        for diskless in self.findings().iter().filter(|problem| problem.rule == Rule::DrbdDiskless) {
+            if let Some(node) = diskless.subject.host() {
+                add(node, None, diskless.since);
+            }
+        }
         for (node, _) in self.connected().filter(|(_, view)| view.runs_pacemaker() == Some(false)) {
             add(node, None, newest);
         }
@@ -129,13 +151,20 @@ impl TroubledNode {
     }
 
     /// What to ask all nodes. The answers raise the next questions.
-    pub fn assets(troubled_nodes: &[Self], needs: &ServiceNeeds, all: &Equipments<'_>) -> BTreeSet<Asset> {
+    pub fn assets(
+        troubled_nodes: &[Self],
+        needs: &ServiceNeeds,
+        all: &Equipments<'_>,
+        cluster: &Cluster,
+    ) -> BTreeSet<Asset> {
         let first = troubled_nodes.first().map(|first| AssetKind::Trouble.named(&first.since.secs().to_string()));
         let mut assets = BTreeSet::from_iter(first);
         for troubled in troubled_nodes {
             let Some(Ok(own)) = all.get(&troubled.node) else { continue };
             let named = troubled.named(needs, own).map(|named| named.asset.clone());
             assets.extend(named.filter(|asset| asset.kind != AssetKind::Address));
+            let disks = own.details.disks.iter().filter(|(name, _)| !cluster.has_attached_disk(name, &troubled.node));
+            assets.extend(disks.map(|(_, path)| AssetKind::Signatures.named(path)));
             assets.extend(own.details.changed.iter().map(|file| AssetKind::File.named(&file.path)));
         }
         assets
@@ -167,10 +196,12 @@ impl TroubleComparison {
             evidence: Vec::new(),
             changed_files: Vec::new(),
             fixes: Vec::new(),
+            blank_disk_fix: None,
             background: Vec::new(),
             files: Vec::new(),
             differs: false,
         };
+        result.add_missing_metadata(own, cluster);
         let missing = result.add_missing(needs, own, peer.map(|(_, other)| other), earlier);
         if let Some((name, other)) = peer {
             let sides = Sides { own, other, peer: name };
@@ -198,6 +229,25 @@ impl TroubleComparison {
         self.peer.as_ref() == Some(&other.troubled.node)
             && other.peer.as_ref() == Some(&self.troubled.node)
             && self.troubled.resource == other.troubled.resource
+    }
+
+    /// A disk with a signature can be another one, or an enlarged copy, so only a blank one gets the command.
+    fn add_missing_metadata(&mut self, own: &Equipment, cluster: &Cluster) {
+        let node = &self.troubled.node;
+        for (name, path) in own.details.disks.iter().filter(|(name, _)| !cluster.has_attached_disk(name, node)) {
+            let Some(found) = own.details.signatures.get(path).filter(|found| !found.contains(&Text::new("drbd")))
+            else {
+                continue;
+            };
+            let content =
+                if found.is_empty() { "it is blank".to_owned() } else { format!("it has {}", joined(found, ", ")) };
+            self.evidence.push(format!("{path} on {node} has no metadata of DRBD {name}: {content}").into());
+            self.differs = true;
+            if found.is_empty() {
+                self.blank_disk_fix =
+                    Some(fix!["copy the data to it: ", argv!["hatui", "drbd", "replace-disk", name, node]]);
+            }
+        }
     }
 
     fn add_missing(

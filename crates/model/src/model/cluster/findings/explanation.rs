@@ -354,8 +354,13 @@ impl<'a> OpenIncident<'a> {
         let lacking = self.comparisons().filter(|own| {
             own.troubled.resource.is_some() && own.troubled.resource.as_ref() == cause.subject.resource()
         });
-        let mut steps: Vec<Fix> =
-            lacking.flat_map(|comparison| &comparison.fixes).take(1).chain(&cause.steps).cloned().collect();
+        let blank = self.comparisons().filter_map(|own| own.blank_disk_fix.as_ref());
+        let mut steps: Vec<Fix> = blank
+            .chain(lacking.flat_map(|comparison| &comparison.fixes))
+            .take(1)
+            .chain(&cause.steps)
+            .cloned()
+            .collect();
         let absent = cluster.absent_nodes(self.now);
         let roots = self.things.resources.iter().filter_map(|id| self.index.root(id));
         for way in roots.filter(|root| root.is_down(&absent)).filter_map(|root| cluster.way_back(root, self.now)) {

@@ -189,7 +189,7 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let title = format!("link {number} {a} to {b} slow: {latency_ms} ms, token timeout {token} ms");
         let finding = warning(Rule::LinkSlow, Topic::LinkBetween { number, ends: [a.clone(), b.clone()] }, title)
             .meaning("Corosync soon marks such a link as down, and then the node as lost")
-            .help(Fix::advice("reduce the load of network and hosts, or set a longer token in corosync.conf"));
+            .help(Fix::advice("reduce the load of network and hosts, or set a longer token: hatui corosync token MS"));
         raise(finding)
     });
     results.collect()

@@ -113,7 +113,7 @@ rules! {
     DrbdSuspended        "drbd-suspended"         Drbd     case  -        -     -        Passing -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdNeverSynced      "drbd-never-synced"      Drbd     0     -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdNoGoodCopy       "drbd-no-good-copy"      Drbd     case  -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
-    DrbdDiskless         "drbd-diskless"          Drbd     case  -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
+    DrbdDiskless         "drbd-diskless"          Drbd     case  -        -     -        -       -        -      -        Always   -         With(Rule::DrbdSplitBrain);
     DrbdInconsistent     "drbd-inconsistent"      Drbd     case  -        -     -        Passing -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdNoQuorum         "drbd-no-quorum"         Drbd     0     -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
     // rule              id                       needs    delay kind     node  harms    run     log      counts refutes  incident causes    check

@@ -1,0 +1,74 @@
+//! Single changes of a running cluster, whoever has built it: the token of Corosync, and a new disk for a copy of DRBD.
+//!
+//! They need no cluster file, and leave no marker: files, values in force and metadata show how far a run has come.
+
+mod disk;
+mod in_force;
+mod token;
+
+pub use disk::DiskReplacement;
+pub use in_force::{CorosyncReport, TokenSettings};
+pub use token::TokenChange;
+
+use super::{Level, Planner, checks};
+use crate::completion::describe_for_completion;
+use crate::draft::Draft;
+use crate::inventory::{Gap, UnknownFact};
+use crate::model::tools::run_mark::RUN_MARK;
+use crate::{Facts, adoption_obstacle};
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Repair {
+    Token(TokenChange),
+    /// After a failed change: what the nodes had before it.
+    RestoreToken(TokenSettings),
+    Disk(DiskReplacement),
+}
+
+/// The name and the nodes of a running cluster. A repair reads all else from the facts.
+pub fn describe_for_repair(facts: &Facts) -> Draft {
+    Draft { completion: None, volumes: Vec::new(), ..describe_for_completion(facts) }
+}
+
+pub(super) fn steps(planner: &mut Planner<'_>, repair: &Repair) {
+    match repair {
+        Repair::Token(change) => token::change(planner, change),
+        Repair::RestoreToken(settings) => token::restore(planner, settings),
+        Repair::Disk(replacement) => disk::replace(planner, replacement),
+    }
+}
+
+/// Returns whether all nodes were read, and are one cluster in which nothing else is at work.
+fn check_cluster(planner: &mut Planner<'_>) -> bool {
+    if !checks::check_readable(planner) {
+        return false;
+    }
+    if let Some((what, fix)) = adoption_obstacle(planner.facts) {
+        planner.check(Level::Refused, None, what, fix);
+    } else if planner.inventory.survival().is_some()
+        || planner.cib().root().is_some_and(|cib| cib.option(RUN_MARK).is_some())
+    {
+        let what = "a drill, a rolling run or `cluster survive` has not ended";
+        planner.check(Level::Refused, None, what, "end that first; hatui status shows how");
+    }
+    !planner.is_refused()
+}
+
+/// Returns whether all facts are known that the repair needs. It always needs those about the cluster and the system.
+fn check_gaps(planner: &mut Planner<'_>, is_needed: impl Fn(&UnknownFact) -> bool) -> bool {
+    let (spec, inventory) = (planner.spec, planner.inventory);
+    for index in spec.node_indexes() {
+        for Gap { about, what, why } in inventory.node(index).iter().flat_map(|node| &node.gaps) {
+            if matches!(about, UnknownFact::Cluster | UnknownFact::System) || is_needed(about) {
+                let name = Some(spec.nodes[index].name.as_str());
+                planner.check(
+                    Level::Unread,
+                    name,
+                    format!("{what} cannot be read: {why}"),
+                    "repair it, then try again",
+                );
+            }
+        }
+    }
+    planner.is_known()
+}
