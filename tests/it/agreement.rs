@@ -74,6 +74,18 @@ async fn old_and_incomplete_reports_raise_no_alarm() {
     }
 }
 
+#[tokio::test(start_paused = true)]
+async fn move_of_a_service_that_is_down_adds_no_outage() {
+    for seed in [900_844, 901_060, 900_692] {
+        random_play(seed).await.assert_agreement();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_dcs_of_a_split_are_no_restless_dc() {
+    random_play(901_815).await.assert_agreement();
+}
+
 /// A defect that is mended must leave the list.
 #[tokio::test(start_paused = true)]
 async fn each_known_defect_shows_in_its_seed() {

@@ -418,7 +418,7 @@ impl Stopwatch {
         let moves = snapshot.moves_since(before, situation);
         self.track_suspicion(before, snapshot, !moves.is_empty(), gap_start.unwrap_or(at));
         let marks = snapshot.marks_since(before, earliest, &moves);
-        let stopped: Vec<DownService<'_>> = before
+        let mut stopped: Vec<DownService<'_>> = before
             .serving
             .iter()
             .filter(|(_, on)| !on.is_empty())
@@ -474,6 +474,13 @@ impl Stopwatch {
             outage.retract_stop(id, at, situation);
         }
         let has_gap = gap_start.is_some_and(|start| at.since(start) > Freshness::SILENT);
+        if let Some(earlier) = self.finished.last()
+            && outage.by_action
+            && !earlier.by_action
+            && outage.began.since(earlier.last) < MONITOR_TIMEOUT
+        {
+            outage.drop_covered_stops(&mut stopped, earlier, snapshot);
+        }
         outage.note_stops(stopped, [before, snapshot], at, has_gap, situation);
         let mut has_dropped = false;
         for id in moves.started {

@@ -217,6 +217,29 @@ impl OutageTimeline {
         }
     }
 
+    /// Drops the stops of a service that is still down in an earlier outage. That one has its whole downtime, because the parts
+    /// which stop first are the last to be back.
+    pub(super) fn drop_covered_stops(
+        &self,
+        stopped: &mut Vec<DownService<'_>>,
+        earlier: &Self,
+        snapshot: &ServiceSnapshot,
+    ) {
+        let is_covered = |id: &ResourceId| {
+            let mut parts = earlier.down.iter();
+            parts.any(|(other, part)| part.back.is_none() && snapshot.is_down(other) && snapshot.needs(other, id))
+        };
+        stopped.retain(|stop| !is_covered(stop.id));
+
+        // The storage that moves with such a service has no downtime of its own.
+        let is_storage = |id: &ResourceId| !snapshot.services.contains_key(id);
+        let has_covered_stop =
+            self.marks.iter().any(|mark| mark.phase == OutagePhase::Stopped && is_covered(&ResourceId::new(&mark.of)));
+        if has_covered_stop && stopped.iter().all(|stop| is_storage(stop.id)) && self.down.keys().all(is_storage) {
+            stopped.clear();
+        }
+    }
+
     /// Begins the downtimes of the parts that went down between two observations.
     pub(super) fn note_stops(
         &mut self,

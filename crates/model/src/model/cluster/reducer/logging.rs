@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::{Cluster, FactSources};
 use crate::model::cluster::event_log::history;
+use crate::model::cluster::findings::Rule;
 use crate::model::reports::connection::{Feed, Freshness};
 use crate::model::reports::facts::{Fact, FactKey, Reported};
 use crate::model::values::ids::{NodeName, ResourceId};
@@ -74,7 +75,8 @@ impl Cluster {
     fn record_dc_change(&mut self, facts: &BTreeMap<FactKey, Reported>, now: Stamp) {
         let Some(Fact::Word(word)) = facts.get(&FactKey::Dc).map(|facts| &facts.fact) else { return };
         let name = NodeName::new(word);
-        if word == "none" {
+        // Each side of a split has its own DC, so a change of the source would look like an election.
+        if word == "none" || self.has_finding(Rule::SplitCluster) {
             return;
         }
         let Some(before) = self.dc.replace(name.clone()).filter(|before| *before != name) else { return };
