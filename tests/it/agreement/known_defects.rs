@@ -117,7 +117,80 @@ pub(super) const KNOWN_DEFECTS: &[KnownDefect] = &[
         seed: 20234,
         explains: |complaint, play| complaint.is_of_outage() && has_second_fault(play),
     },
+    KnownDefect {
+        description: "a thawed node calls its peer UNCLEAN for a moment, if the login to that peer has hung",
+        seed: 901_362,
+        explains: |complaint, play| {
+            let recent = before(complaint, play, 4);
+            complaint.has_any(&["has not held: MustBeFenced"]) && has_frozen_node(recent) && has_hung_login(recent)
+        },
+    },
+    KnownDefect {
+        description: "the history joins outages that hatui has not seen, once a node has lost its power",
+        seed: 901_510,
+        explains: |complaint, play| {
+            let mut since_hang = play.story.iter().skip_while(|(_, mishap)| !matches!(mishap, Mishap::AllLoginsHang));
+            complaint.text.starts_with("history: ")
+                && since_hang.any(|(_, mishap)| matches!(mishap, Mishap::PowerCut(_)))
+        },
+    },
+    KnownDefect {
+        description: "of three nodes, those that return without a fencing stay UNCLEAN with their services for 5 s",
+        seed: 900_996,
+        explains: |complaint, play| {
+            complaint.has_any(&["has not held: MustBeFenced", "open monitor: too late or wrong: Places"])
+                && play.nodes.len() == 3
+                && has_unclean_node_returned(before(complaint, play, 8))
+        },
+    },
+    KnownDefect {
+        description: "under the sudo rules, services are shown as stopped for a moment after a split has ended",
+        seed: 900_495,
+        explains: |complaint, play| {
+            complaint.has_any(&["open monitor: set back: Down"])
+                && play.setting.has_sudo_rules
+                && has_unclean_node_returned(before(complaint, play, 8))
+        },
+    },
+    KnownDefect {
+        description: "a fence device that starts elsewhere is also logged as starting on a node whose stop has failed",
+        seed: 900_987,
+        explains: |complaint, play| {
+            complaint.has_any(&["RoleEvent { resource: \"fence-"])
+                && complaint.has_any(&["role: \"Starting\""])
+                && play.nodes.len() == 3
+                && timed_out_stops(play).next().is_some()
+        },
+    },
+    KnownDefect {
+        description: "after a stop has timed out, the range of an outage has the truth, but its figure is too short",
+        seed: 901_155,
+        explains: |complaint, play| {
+            let mut hung_tools = play.truth.moments.iter().flat_map(|moment| &moment.hung_tools);
+            complaint.has_truth_in_range()
+                && timed_out_stops(play).any(|resource| complaint.text.contains(&format!(": {resource} down ")))
+                && hung_tools.any(|own| own.tool == STATUS_TOOL)
+        },
+    },
 ];
+
+/// The timeout of a stop in the scenarios, in seconds.
+const STOP_TIMEOUT_S: u64 = 20;
+
+/// The resources whose stop takes longer than its timeout.
+fn timed_out_stops(play: &Play) -> impl Iterator<Item = &'static str> {
+    play.story.iter().filter_map(|(_, mishap)| match *mishap {
+        Mishap::Slow { resource, task: "stop", seconds } if seconds >= STOP_TIMEOUT_S => Some(resource),
+        _ => None,
+    })
+}
+
+/// Whether a node that was lost and not fenced at the first moment is in one ring with its peers at the last.
+fn has_unclean_node_returned(moments: &[Moment]) -> bool {
+    let [first, .., last] = moments else { return false };
+    let [ring] = last.rings.as_slice() else { return false };
+    first.rings.iter().any(|old| old.unclean.difference(&old.members).any(|node| ring.members.contains(node)))
+}
 
 /// Whether a service or a node has failed within 20 s after another failure.
 fn has_second_fault(play: &Play) -> bool {
@@ -150,6 +223,18 @@ fn have_members_changed(moments: &[Moment]) -> bool {
 impl Complaint {
     fn is_of_outage(&self) -> bool {
         self.has_any(&[", and really [", ": no entry for "]) || self.text.starts_with("history: ")
+    }
+
+    /// Whether it is of one outage whose real length lies in its range: `19 s (7–31 s), and really [30.5s]`.
+    fn has_truth_in_range(&self) -> bool {
+        let Some((shown, real)) = self.text.split_once(" s), and really [") else { return false };
+        let Some((least, most)) = shown.rsplit_once('(').and_then(|(_, range)| range.split_once('–')) else {
+            return false;
+        };
+        let [Ok(least), Ok(most), Ok(real)] = [least, most, real.trim_end_matches("s]")].map(str::parse::<f64>) else {
+            return false;
+        };
+        (least..=most).contains(&real)
     }
 
     /// Whether the monitor says yes for fewer services than `status`, and for no other.
