@@ -167,8 +167,8 @@ async fn the_documentation_lists_exactly_the_keys() {
     let document = include_str!("../../docs/reference/json/status.md");
     let documented: BTreeSet<String> = document
         .lines()
-        .filter_map(|line| line.strip_prefix("| `"))
-        .filter_map(|line| line.split('`').next())
+        .filter_map(|line| line.strip_prefix("| `")?.split("` |").next())
+        .flat_map(|keys| keys.split("`, `"))
         .map(ToOwned::to_owned)
         .collect();
     // `claims.md` has the keys within a claim.
