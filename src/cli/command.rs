@@ -8,7 +8,7 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use super::provision::Provision;
 use super::query::QueryArgs;
-use super::repair::{MachineDemo, ReplaceDiskArgs, TokenArgs};
+use super::repair::{MachineDemo, RebuildArgs, ReplaceDiskArgs, TokenArgs};
 use super::{
     ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, MetricsArgs,
     NotifyArgs, Options, PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
@@ -292,6 +292,11 @@ pub enum CliCommand {
     /// The disk is the one that the resource file names. hatui creates the metadata, starts the copy, and shows the resync. This
     /// needs root on the nodes.
     ReplaceDisk(ReplaceDiskArgs),
+    /// Make a new machine the partner again; also `node rebuild`.
+    ///
+    /// The machine has the name and the addresses of the old one. hatui copies the files of its peer, tests the fencing by a shutdown,
+    /// lets it join, and shows the resync. This needs root on both machines.
+    Rebuild(RebuildArgs),
     /// Test the failover with real faults, and measure the downtime.
     ///
     /// A preview lists the faults and their forecasts. You confirm it with the cluster's name. With --stage, the monitor opens

@@ -4,7 +4,7 @@ use core::ops::RangeInclusive;
 
 use clap::Args;
 
-use crate::provision::repair::TokenChange;
+use crate::provision::repair::{Consensus, TokenChange};
 
 /// In milliseconds.
 const TOKENS: RangeInclusive<u64> = 1000..=300_000;
@@ -39,9 +39,9 @@ pub struct TokenArgs {
     pub(crate) token: u64,
     /// Also set the consensus timeout.
     ///
-    /// Unless corosync.conf has one, it is 1.2 times the token.
-    #[arg(long, value_name = "MS", value_parser = milliseconds(CONSENSUSES))]
-    pub(crate) consensus: Option<u64>,
+    /// With `auto`, or if corosync.conf has none, it is 1.2 times the token.
+    #[arg(long, value_name = "MS", value_parser = consensus)]
+    pub(crate) consensus: Option<Consensus>,
     /// Accept a lower token, with `lower-token`.
     #[arg(long, value_name = "NAME", value_parser = [TokenChange::LOWER], hide_possible_values = true)]
     pub(crate) confirm: Option<String>,
@@ -63,6 +63,28 @@ pub struct ReplaceDiskArgs {
     pub(crate) erase: Option<String>,
     #[command(flatten)]
     pub(crate) repair: RepairArgs,
+}
+
+/// The options of `hatui node rebuild`.
+#[derive(Debug, Clone, Args)]
+pub struct RebuildArgs {
+    /// Node whose machine is new.
+    #[arg(value_name = "NODE")]
+    pub(crate) name: String,
+    /// State gone:NODE, or accept untested-fencing.
+    ///
+    /// The first says that the old machine is gone for good. For both, repeat the option or use a comma.
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
+    pub(crate) confirm: Vec<String>,
+    /// Erase a disk that is not blank; the refusal has the value.
+    #[arg(long, value_name = "DISK")]
+    pub(crate) erase: Vec<String>,
+    #[command(flatten)]
+    pub(crate) repair: RepairArgs,
+}
+
+fn consensus(text: &str) -> Result<Consensus, String> {
+    if text == "auto" { Ok(Consensus::Auto) } else { milliseconds(CONSENSUSES)(text).map(Consensus::Fixed) }
 }
 
 fn milliseconds(range: RangeInclusive<u64>) -> impl Fn(&str) -> Result<u64, String> + Clone {

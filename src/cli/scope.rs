@@ -63,6 +63,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "corosync-conf", unused: SCREEN, refused: &[] },
     Scope { command: "token", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "replace-disk", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "rebuild", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "drill", unused: &[], refused: &[] },
 ];
 

@@ -135,6 +135,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::CorosyncConf(args)) => Box::pin(corosync::show(context, &args)).await?,
         Some(CliCommand::Token(args)) => Box::pin(corosync::set_token(context, &args)).await?,
         Some(CliCommand::ReplaceDisk(args)) => Box::pin(repair::replace_disk(context, &args)).await?,
+        Some(CliCommand::Rebuild(args)) => Box::pin(repair::rebuild(context, &args)).await?,
         Some(CliCommand::Logs { name, query }) => logs::logs(context, &name, &query).await?,
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,

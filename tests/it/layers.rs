@@ -163,7 +163,7 @@ fn every_command_of_the_command_line_has_a_file() {
             "run" => "plan.rs".to_owned(),
             "wait" | "may-go" => "gates.rs".to_owned(),
             "corosync-conf" | "token" => "provision/corosync.rs".to_owned(),
-            "replace-disk" => "provision/repair.rs".to_owned(),
+            "replace-disk" | "rebuild" => "provision/repair.rs".to_owned(),
             // These commands only print static text.
             "help" | "completions" | "man" => continue,
             name => name.replace('-', "_") + ".rs",

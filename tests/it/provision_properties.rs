@@ -12,6 +12,7 @@ mod forecast;
 mod mistakes;
 mod operator;
 mod outage;
+mod rebuild;
 mod repairs;
 mod services;
 

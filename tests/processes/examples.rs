@@ -81,7 +81,12 @@ fn every_example_is_a_valid_command_line() {
             if arguments.get(1) == Some(&"resource") {
                 arguments.insert(1, "run");
             }
-            let error = command.try_get_matches_from_mut(arguments).err().map(|error| error.to_string());
+            let error = if matches!(arguments.get(1), Some(&("node" | "drbd" | "corosync"))) {
+                hatui::commands::parse_command_line(arguments.iter().map(Into::into).collect()).err()
+            } else {
+                command.try_get_matches_from_mut(arguments).err()
+            };
+            let error = error.map(|error| error.to_string());
             assert_eq!(error, None, "{}: {call}", page.display());
         }
     }

@@ -273,7 +273,7 @@ fn every_command_takes_the_nodes_before_and_after_it() {
             "plan" | "run" => &["node standby ha-node-1"],
             "what-if" => &["matrix"],
             "why" | "logs" => &["web"],
-            "may-go" => &["ha-node-1"],
+            "may-go" | "rebuild" => &["ha-node-1"],
             "token" => &["5000"],
             "replace-disk" => &["store", "ha-node-1"],
             _ => &[],

@@ -498,7 +498,9 @@ fn missing_effect(job: &Job) -> String {
             format!("the machine does not report the effect of `{argv}`")
         }
         Job::Install(packages) => format!("not all of these packages are installed: {}", packages.join(", ")),
-        Job::Write { path, .. } | Job::Fetch { path, .. } => format!("{path} does not have the new content"),
+        Job::Write { path, .. } | Job::Fetch { path, .. } | Job::Carry { path, .. } => {
+            format!("{path} does not have the new content")
+        }
         Job::Remove(paths) => format!("some of these files still exist: {}", paths.join(", ")),
         Job::Connect => "the machine cannot be read".to_owned(),
     }

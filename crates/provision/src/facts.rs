@@ -175,6 +175,8 @@ pub struct Machine {
     pub units: BTreeMap<String, Unit>,
     /// The files that matter.
     pub files: BTreeMap<String, File>,
+    /// The files that a rebuild asks about, as far as they exist.
+    pub carried: BTreeMap<String, CarriedFile>,
     /// The node numbers in the Corosync membership; empty: Corosync does not run.
     pub members: Vec<u32>,
     /// The values with which Corosync runs, by their keys; empty: unknown.
@@ -398,6 +400,24 @@ pub struct File {
     pub text: Option<String>,
     /// Whether every user may read it.
     pub is_public: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FileRights {
+    pub mode: u32,
+    /// `USER:GROUP`.
+    pub owner: String,
+}
+
+/// A file that a rebuild compares.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CarriedFile {
+    /// Its SHA-256 sum.
+    pub sum: String,
+    pub rights: FileRights,
+    pub folder_rights: FileRights,
+    /// The package that has installed it.
+    pub package: Option<String>,
 }
 
 /// DRBD on a machine.

@@ -1,6 +1,6 @@
 # Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS POOL NETWORK VOLUMES PATH..., lists
 # with commas. A PATH with `local=` or `volume=` before it is a directory of a service, `setting=` asks for a line of a
-# file, and `holders=` for the users of a mount. It changes nothing.
+# file, `holders=` for the users of a mount, and `carried=` for a file that a rebuild copies. It changes nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
 # The files before this one share variables with it, and `name=` is an empty value.
@@ -448,6 +448,23 @@ without_secret() { # PATH
   [ -z "$said" ] || text=${text//"\"$said\""/"\"$secret_mark\""}
   printf %s "$text" | sed -zE 's/(shared-secret\s+)("[^"(][^"]*"|[^"; ][^;]*)/\1"***"/g'
 }
+# The small files at a path, or below one that ends with a slash.
+carried() { # PATH
+  local mode owner path sum package depth=(-maxdepth 0)
+  [ -e "$1" ] || return
+  [[ $1 != */ ]] || depth=()
+  ask find -L "$1" "${depth[@]}" -type f -size -1025k -printf '%m %u:%g %p\n'
+  [ $code = 0 ] || { unread path "$said"; return; }
+  while read -r mode owner path; do
+    [ -n "$path" ] || continue
+    sum=$(sha256sum <"$path") || { unread path "$path: unreadable"; continue; }
+    package=
+    # A package can still know a file of /usr by its path from before the merge of /usr.
+    [[ $path = /etc/* && $path != /etc/init.d/* ]] ||
+      package=$({ dpkg-query -S "$path" "${path#/usr}"; ! has rpm || rpm -qf --qf '%{NAME}:\n' "$path"; } | grep -m 1 -oE '^[^ :,]+[:,]')
+    tell "$path" carried folder="$(stat -Lc %a:%U:%G -- "${path%/*}/")" rights="$mode:$owner" sum="${sum%% *}" package="${package%?}"
+  done < <(printf '%s\n' "$said")
+}
 # What is at a path.
 probe() { # PATH
   local kind=missing
@@ -588,6 +605,7 @@ for name in "${probed[@]}"; do
   case $name in
     local=* | volume=*) begin directory "${name%%=*}" "${name#*=}" ;;
     setting=*) begin setting "${name#*=}" ;;
+    carried=*) begin carried "${name#*=}" ;;
     holders=*) begin holders "${name#*=}" ;;
     *) begin probe "$name" ;;
   esac

@@ -9,6 +9,7 @@ use core::fmt;
 use core::time::Duration;
 
 use super::Disk;
+use super::facts::FileRights;
 use super::spec::Spec;
 use crate::observe::node_program;
 use crate::spec::{Node, Secret};
@@ -19,6 +20,7 @@ const PROGRAM: &str = concat!(
     include_str!("common.sh"),
     include_str!("os/debian.sh"),
     include_str!("plan/complete/steps.sh"),
+    include_str!("plan/repair/steps.sh"),
     include_str!("step.sh")
 );
 
@@ -84,6 +86,14 @@ pub enum Job {
         path: String,
         /// Its permissions.
         mode: u32,
+    },
+    /// Copy a file of the cluster's owner from another machine to the same path here. It does not become one of hatui's.
+    Carry {
+        from: MachineId,
+        path: String,
+        rights: FileRights,
+        /// For its folder, if that is missing.
+        folder_rights: FileRights,
     },
     /// Repeat a query, which changes nothing, until it succeeds, for at most this time.
     Await(Duration, Argv),
@@ -185,6 +195,9 @@ pub fn step_argv(description: &str, job: &Job) -> Option<Argv> {
         Job::Write { path, mode, .. } | Job::Fetch { path, mode, .. } => {
             program.args(["write".to_owned(), format!("{mode:o}"), path.clone()])
         }
+        Job::Carry { path, rights, folder_rights, .. } => program
+            .args(["carry", &format!("{:o}", rights.mode), &rights.owner, path])
+            .args([format!("{:o}", folder_rights.mode), folder_rights.owner.clone()]),
         Job::Remove(paths) => program.arg("remove").args(paths.iter().cloned()),
         Job::Await(limit, argv) => {
             program.args(["await", &limit.as_secs().to_string()]).args(argv.as_slice().iter().cloned())

@@ -86,8 +86,8 @@ pub use drbd_ways::DrbdWay;
 pub use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
-    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, NewKeys, Probe, Unit, facts_argv,
-    host_argv, read_host, read_machine,
+    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, FileRights, Host, KeyPair, Machine, NewKeys, Probe, Unit,
+    facts_argv, host_argv, read_host, read_machine,
 };
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
 pub use medium::Medium;

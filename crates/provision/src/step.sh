@@ -71,7 +71,7 @@ run() { "$@"; }
   words=$1 verb=$2 length=${HATUI_INPUT-}
   shift 2
   unset HATUI_INPUT
-  case $verb in run|write|remove|install|erase|await) ;; *) exit 64 ;; esac
+  case $verb in run|write|carry|remove|install|erase|await) ;; *) exit 64 ;; esac
   mkdir -p -m 700 "$folder" && exec 9>>"$folder/lock" || exit 74
   flock -w 10 9 || { echo "another step runs: $(cat "$folder/step")" >&2; exit 75; }
   # The input can be secret: its file has no name.

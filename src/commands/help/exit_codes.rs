@@ -69,7 +69,7 @@ pub fn exit_codes(name: &str) -> Vec<ExitMeaning> {
             exit(64, "The file or the command line is invalid"),
         ],
         "corosync-conf" => vec![DONE, UNREADABLE],
-        "provision complete" | "token" | "replace-disk" => {
+        "provision complete" | "token" | "replace-disk" | "rebuild" => {
             vec![DONE_OR_NEEDLESS, exit(1, "The dry run has steps"), FAILED, UNREADABLE, UNCONFIRMED]
         }
         "provision apply" => vec![

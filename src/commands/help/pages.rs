@@ -106,7 +106,7 @@ fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
         VerbKind::Reading => "All options: hatui status --help, hatui config --help, hatui agents --help",
         VerbKind::Saving => "To restore it: hatui config restore -h. All options: hatui config --help",
         VerbKind::Sequence => "All options: hatui rolling --help, hatui wait --help, hatui may-go --help",
-        VerbKind::Repair => "All options: hatui token --help, hatui replace-disk --help",
+        VerbKind::Repair => "More: hatui token --help, hatui replace-disk --help, hatui rebuild --help",
         _ => "hatui shows a preview and asks first. More options: hatui run --help",
     };
     paragraphs([

@@ -52,7 +52,18 @@ pub const TASKS: &[CommandGroup] = &[
         title: OPERATE,
         common: &["resource", "node", "cluster", "drbd", "plan", "drill"],
         rare: &["stonith", "corosync", "run"],
-        aliases: &["move", "demote", "standby", "online", "rolling", "wait", "may-go", "token", "replace-disk"],
+        aliases: &[
+            "move",
+            "demote",
+            "standby",
+            "online",
+            "rolling",
+            "wait",
+            "may-go",
+            "token",
+            "replace-disk",
+            "rebuild",
+        ],
     },
     CommandGroup {
         title: CONFIGURE,
@@ -91,6 +102,7 @@ const EXAMPLES: &[&str] = &[
     "may-go ha-node-1",
     "corosync-conf",
     "token 5000",
+    "rebuild ha-node-2 --confirm gone:ha-node-2",
     "replace-disk store ha-node-2",
     "drill --dry-run",
     "drill --only move,power --client http://shop.example/ --report drill.md",
@@ -134,7 +146,7 @@ pub fn summary(root: &Command, name: &str) -> Option<String> {
 fn noun_summary(noun: &str) -> Option<&'static str> {
     Some(match noun {
         "resource" => "move, start, stop, clean up, create and change resources",
-        "node" => "put nodes in standby or maintenance, and bring them back",
+        "node" => "put nodes in standby or maintenance, or rebuild one",
         "cluster" => "stop, start and patch the cluster, or put it in maintenance",
         "drbd" => "connect and verify DRBD copies, or resolve a split brain",
         "stonith" => "fence a node, list past fencings, and set up fence devices",

@@ -10,12 +10,12 @@ use super::complete::{answers_file, connect, use_sudo};
 use super::init::require_read;
 use super::{ProvisionContext, provision_folder, request};
 use crate::cli::UsedDisks;
-use crate::cli::repair::{MachineDemo, RepairArgs, ReplaceDiskArgs};
+use crate::cli::repair::{MachineDemo, RebuildArgs, RepairArgs, ReplaceDiskArgs};
 use crate::commands::{Context, send};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::model::units::joined;
-use crate::provision::repair::{DiskReplacement, Repair, describe_for_repair};
+use crate::provision::repair::{DiskReplacement, NodeRebuild, Repair, describe_for_repair};
 use crate::provision::spec::Spec;
 use crate::provision::{Facts, ProvisionSession, Request, SessionGoal, Task, adoption_obstacle};
 use crate::report::overview_lines;
@@ -58,16 +58,27 @@ impl ReadNodes {
         Ok(Self { connections, names, facts, clock })
     }
 
-    /// Fails unless they are one whole cluster. `None`: the refusal was printed.
-    fn describe(&self, context: &Context, purpose: Purpose) -> Result<Option<ProvisionContext>, UserError> {
+    /// `None`: they are not the cluster that the task needs, and the refusal was printed.
+    fn describe(
+        &self,
+        context: &Context,
+        purpose: Purpose,
+        task: &Task,
+    ) -> Result<Option<ProvisionContext>, UserError> {
         require_read(&self.names, &self.facts)?;
-        if let Some((what, fix)) = adoption_obstacle(&self.facts) {
-            print_notice(&format!("refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix)));
-            return Ok(None);
-        }
-        let spec = Arc::new(Spec::of(&describe_for_repair(&self.facts)).map_err(|errors| {
-            UserError::outside("cannot describe this cluster", joined(&errors, "; "), "make this change by hand")
-        })?);
+        let described = match (task, adoption_obstacle(&self.facts)) {
+            (Task::Repair(Repair::Node(rebuild)), _) => rebuild.describe(&self.facts),
+            (_, Some(obstacle)) => Err(obstacle),
+            (_, None) => Spec::of(&describe_for_repair(&self.facts))
+                .map_err(|errors| (joined(&errors, "; "), "make this change by hand".to_owned())),
+        };
+        let spec = match described {
+            Ok(spec) => Arc::new(spec),
+            Err((what, fix)) => {
+                print_notice(&format!("refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix)));
+                return Ok(None);
+            }
+        };
         if purpose == Purpose::Change && !self.connections.is_simulated() {
             refuse_read_only(&context.options, Some((&spec, &context.config()?)))?;
         }
@@ -75,7 +86,7 @@ impl ReadNodes {
             file: answers_file(None)?,
             connections: Arc::new(self.connections.described_by(&spec, purpose)?),
             spec,
-            local_host: LocalHost::default(),
+            local_host: LocalHost::read(context.paths.host.clone()),
             clock: self.clock,
             folder: provision_folder()?,
         }))
@@ -108,7 +119,7 @@ pub(super) async fn run(
 ) -> Result<Option<EndedRepair>, UserError> {
     let purpose = if args.dry_run { Purpose::Read } else { Purpose::Change };
     let nodes = ReadNodes::read(context, &args.source, purpose, prepare).await?;
-    let provisioning = match nodes.describe(context, purpose) {
+    let provisioning = match nodes.describe(context, purpose, &request.task) {
         Ok(Some(provisioning)) => provisioning,
         other => {
             nodes.connections.close().await;
@@ -116,7 +127,10 @@ pub(super) async fn run(
         }
     };
 
-    let (spec, planner, mut facts) = (Arc::clone(&provisioning.spec), provisioning.planner(request), nodes.facts);
+    // Only the description of a rebuild raises further questions.
+    let is_rebuild = matches!(request.task, Task::Repair(Repair::Node(_)));
+    let mut facts = if is_rebuild { provisioning.connections.read().await } else { nodes.facts };
+    let (spec, planner) = (Arc::clone(&provisioning.spec), provisioning.planner(request));
     let first_plan = planner(&facts);
     provisioning.connections.add_forecast(&mut facts, &first_plan).await;
     let mut session = ProvisionSession::new(spec, planner, SessionGoal::Repair, facts);
@@ -141,6 +155,28 @@ pub(in crate::commands) async fn replace_disk(context: &Context, args: &ReplaceD
     }
 }
 
+pub(in crate::commands) async fn rebuild(context: &Context, args: &RebuildArgs) -> eyre::Result<ExitCode> {
+    let known = [NodeRebuild::gone(&args.name), NodeRebuild::UNTESTED_FENCING.to_owned()];
+    if let Some(other) = args.confirm.iter().find(|name| !known.contains(name)) {
+        return Err(UserError::usage(
+            format!("nothing to confirm as {other}"),
+            format!("write {}", known.join(" or ")),
+        )
+        .into());
+    }
+    let [is_old_machine_gone, accepts_untested_fencing] = known.map(|name| args.confirm.contains(&name));
+    let rebuild = NodeRebuild { node: args.name.clone(), is_old_machine_gone, accepts_untested_fencing };
+    let disks = UsedDisks { erase: args.erase.clone(), ..UsedDisks::default() };
+    let request = request(Task::Repair(Repair::Node(rebuild)), &disks)?;
+    let reinstall = |machines: &mut SimulatedMachines| {
+        machines.reinstall(&args.name, &["pacemaker", "crmsh", "drbd-utils", "nginx"]);
+    };
+    match run(context, &args.repair, request, reinstall).await? {
+        Some(ended) => ended.close().await,
+        None => Ok(ExitCode::from(2)),
+    }
+}
+
 /// The rows in the table of the verbs.
 pub(in crate::commands) fn help() -> impl Iterator<Item = VerbHelp> {
     const DRY_RUN: HelpTerm = term("--dry-run", "Only show the preview");
@@ -155,6 +191,14 @@ pub(in crate::commands) fn help() -> impl Iterator<Item = VerbHelp> {
     const DISK: &[HelpTerm] =
         &[term("NODE", "Node with the new disk"), term("--erase DISK", "Erase a disk that is not blank"), DRY_RUN, YES];
 
+    const NODE: &[HelpTerm] = &[
+        term("NODE", "Node whose machine is new"),
+        term("--confirm gone:NODE", "State that the old machine is gone for good"),
+        term("--erase DISK", "Erase a disk that is not blank"),
+        DRY_RUN,
+        YES,
+    ];
+
     let verb = |names: &[&'static str], arguments: &str, description, examples, terms| VerbHelp {
         kind: VerbKind::Repair,
         names: names.to_vec(),
@@ -168,6 +212,7 @@ pub(in crate::commands) fn help() -> impl Iterator<Item = VerbHelp> {
         verb(&["corosync show", "cluster corosync"], "", "print corosync.conf of each node", show, &[][..]),
         verb(&["corosync token"], "MS", "change the token timeout without a restart", &["5000"], TOKEN),
         verb(&["drbd replace-disk"], "RESOURCE NODE", "copy a resource to a blank disk", &["store ha-node-2"], DISK),
+        verb(&["node rebuild"], "NODE", "make a new machine the partner again", &["ha-node-2 --dry-run"], NODE),
     ]
     .into_iter()
 }

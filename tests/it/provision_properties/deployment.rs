@@ -65,6 +65,8 @@ pub(crate) struct Deployment {
     order: u64,
     /// Whether a fault was injected on a machine in this run.
     had_fault: bool,
+    /// The machine of the step before which hatui was killed.
+    next_place: Option<String>,
     rounds: Vec<Round>,
 }
 
@@ -88,6 +90,7 @@ impl Deployment {
             new_keys,
             order,
             had_fault: false,
+            next_place: None,
             rounds: Vec::new(),
         }
     }
@@ -164,7 +167,10 @@ impl Deployment {
             };
             let step = &steps[at];
             match interruption {
-                Some((0, Interruption::Killed)) => return Err(End::Interrupted),
+                Some((0, Interruption::Killed)) => {
+                    self.next_place = Some(self.machine_name(step.place));
+                    return Err(End::Interrupted);
+                }
                 Some((0, Interruption::Fault(fault))) if step.job != Job::Connect => {
                     self.world.inject_fault(&self.machine_name(step.place), *fault);
                     self.had_fault = true;
@@ -206,6 +212,12 @@ impl Deployment {
                 (Exit::Code(0), output) => output,
                 (exit, output) => return (exit, String::from_utf8_lossy(&output).into_owned()),
             },
+            Job::Carry { from, path, .. } => {
+                match self.world.run(&self.machine_name(*from), &Argv::new("cat").arg(path), b"") {
+                    (Exit::Code(0), output) => output,
+                    (exit, output) => return (exit, String::from_utf8_lossy(&output).into_owned()),
+                }
+            }
             _ => Vec::new(),
         };
         let (exit, output) = self.world.run(&place, &argv, &input);
@@ -298,6 +310,10 @@ impl Deployment {
         if let Input::Hidden(key) = &mut self.new_keys.authkey {
             key[0] = key[0].wrapping_add(1);
         }
+    }
+
+    pub(crate) fn next_place(&self) -> Option<&str> {
+        self.next_place.as_deref()
     }
 
     /// The plan of each round so far.

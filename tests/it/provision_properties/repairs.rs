@@ -29,7 +29,7 @@ fn deploy(mut world: SimulatedMachines, repair: Repair, order: u64) -> Deploymen
 }
 
 /// A pair with fencing, whose service runs under Pacemaker on the first node.
-fn completed() -> SimulatedMachines {
+pub(super) fn completed() -> SimulatedMachines {
     let mut deployment = Site::with(&["service"]).start();
     assert_eq!(deployment.apply(None), End::Done);
     deployment.world
@@ -58,7 +58,7 @@ fn edit(world: &mut SimulatedMachines, node: usize, old: &str, new: &str) {
 }
 
 #[track_caller]
-fn assert_refused(mut deployment: Deployment, parts: &[&str]) {
+pub(super) fn assert_refused(mut deployment: Deployment, parts: &[&str]) {
     let end = deployment.apply(None);
     let End::Refused(checks) = &end else { panic!("{}", deployment.history(&end)) };
     let text = checks_text(checks);
@@ -179,7 +179,7 @@ fn disk_deployment(circumstance: Circumstance, order: u64) -> Deployment {
 }
 
 /// Runs a repair with an interruption, and then to its end.
-fn run_through(deployment: &mut Deployment, (at, interruption): (usize, Interruption)) -> End {
+pub(super) fn run_through(deployment: &mut Deployment, (at, interruption): (usize, Interruption)) -> End {
     let end = deployment.apply(Some((at, interruption)));
     if end != End::Interrupted {
         return end;

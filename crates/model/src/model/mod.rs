@@ -73,8 +73,8 @@ pub use tools::drbd::split::{Choice, CopyReport, LogicalVolume, Loss, NewFile, V
 pub use tools::fencing::fence_setup::{FenceDevice, FenceLevel, FenceSetup, is_nonzero};
 pub(crate) use tools::logs::NodeLog;
 pub use tools::pacemaker::config::{
-    BAN_PREFIX, Colocation, HANDLER_PREFIX, LEASE_LIFETIME, LEASE_PREFIX, LeftoverKind, Location, Relations, Score,
-    StartOrder, TEMPORARY_STOP,
+    BAN_PREFIX, Colocation, HANDLER_PREFIX, LEASE_LIFETIME, LEASE_PREFIX, LeftoverKind, Location, REBUILD_BAN_PREFIX,
+    Relations, Score, StartOrder, TEMPORARY_STOP,
 };
 pub(crate) use tools::pacemaker::config::{ClusterOption, NodeAttribute};
 pub use tools::pacemaker::member::{Health, Member, NodeKind, NodeState};

@@ -9,8 +9,9 @@ use ipnet::IpNet;
 
 use super::firewalld::Zones;
 use super::{
-    Address, AptSource, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DrbdCopy, File, Host, HostUser, Installer,
-    LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PathContent, ResourceFailures, Selinux, Unit,
+    Address, AptSource, CarriedFile, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DrbdCopy, File, FileRights,
+    Host, HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PathContent, ResourceFailures,
+    Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
@@ -51,6 +52,7 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
         if let Some(completion) = spec.completion() {
             units.extend(completion.units.iter().cloned().chain(["dlm".to_owned()]));
         }
+        units.extend(spec.origin.units.iter().cloned());
         let of_systems = |service: &Service| kinds::SYSTEMS.map(|os| service.all_packages(os)).concat();
         let mut packages = Vec::from_iter(services().flat_map(of_systems).collect::<BTreeSet<_>>());
         packages.extend(spec.module.iter().flat_map(os::possible_module_packages));
@@ -66,6 +68,8 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
     if let Some(spec) = spec.filter(|spec| spec.completion().is_some()) {
         program = program.args(spec.volumes.iter().map(|volume| format!("holders={}", volume.mount)));
     }
+    program = program.args(spec.iter().flat_map(|spec| &spec.origin.carried).map(|path| format!("carried={path}")));
+    program = program.args(spec.iter().flat_map(|spec| &spec.origin.mount_points));
     with_variables(program, spec.map_or_default(mirror_variables))
 }
 
@@ -204,6 +208,16 @@ fn listener(text: &str) -> Option<SocketAddr> {
     let (address, port) = text.rsplit_once(':')?;
     let address = address.split('%').next()?.trim_matches(['[', ']']).replace('*', "::");
     Some(SocketAddr::new(address.parse().ok()?, port.parse().ok()?))
+}
+
+fn carried_file(frame: &Frame) -> Option<CarriedFile> {
+    let rights = |key: &str| {
+        let text = plain(frame, key, "._-:")?;
+        let (mode, owner) = text.split_once(':')?;
+        Some(FileRights { mode: u32::from_str_radix(mode, 8).ok()? & 0o777, owner: owner.to_owned() })
+    };
+    let package = plain(frame, "package", ".+-_");
+    Some(CarriedFile { sum: text(frame, "sum"), rights: rights("rights")?, folder_rights: rights("folder")?, package })
 }
 
 /// A line of `corosync-cmapctl`: `totem.token (u32) = 1000`.
@@ -394,6 +408,7 @@ impl Machine {
                 self.corosync_values =
                     payload(frame).iter().flat_map(|text| text.lines()).filter_map(corosync_value).collect();
             }
+            "carried" => self.carried.extend(carried_file(frame).map(|file| (line(frame), file))),
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),
             "vendors" => self.vendors = text(frame, "names"),

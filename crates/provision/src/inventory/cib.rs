@@ -18,7 +18,7 @@ pub(crate) enum Cib {
 }
 
 impl Cib {
-    pub(super) fn parse(text: Option<&str>) -> Self {
+    pub(crate) fn parse(text: Option<&str>) -> Self {
         match text.map(|text| read_cib(text.as_bytes())) {
             None => Self::Missing,
             Some(Ok(document)) => Self::Parsed(document),

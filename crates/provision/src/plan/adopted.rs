@@ -20,7 +20,12 @@ use crate::{adoption_obstacle, describe_cluster};
 
 pub(super) fn refuse_replacement(planner: &mut Planner<'_>, node: &str) {
     let what = "--replace builds only nodes that hatui has made";
-    planner.check(Level::Refused, None, what, format!("for a new disk: hatui drbd replace-disk RESOURCE {node}"));
+    planner.check(
+        Level::Refused,
+        None,
+        what,
+        format!("hatui node rebuild {node}; for only a new disk: hatui drbd replace-disk RESOURCE {node}"),
+    );
 }
 
 /// The plan of an adopted cluster: what will break a failover, what differs from the file, and what the file does not contain.

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::{Planner, cib, corosync_conf, fencing, qdevice, restart, sbd};
 use crate::inventory::COROSYNC_CONF;
 use crate::inventory::is_default_cluster;
-use crate::spec::Node;
+use crate::spec::{Node, Spec};
 use crate::wire::Argv;
 use crate::{Job, Machine, MachineId};
 
@@ -173,10 +173,15 @@ pub(super) fn start_pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> b
     let sees_all = |machine: &Machine| spec.nodes.iter().all(|node| machine.online.contains(&node.name));
     let is_joining = !off.is_empty() || !planner.machines.iter().all(sees_all);
     if is_joining {
-        let online = |node: &Node| format!("node_state[@uname='{}'][@join='member']", node.name);
-        let query = format!("//status[{}]", spec.nodes.iter().map(online).collect::<Vec<_>>().join(" and "));
-        let job = Job::Await(JOIN_TIMEOUT, Argv::new("cibadmin").args(["--query", "--xpath", &query]));
+        let job = Job::Await(JOIN_TIMEOUT, online_query(spec));
         planner.step(planner.leader_place(), "wait until all nodes are online", job, 25);
     }
     is_joining
+}
+
+/// Succeeds if all nodes are online in Pacemaker.
+pub(super) fn online_query(spec: &Spec) -> Argv {
+    let online = |node: &Node| format!("node_state[@uname='{}'][@join='member']", node.name);
+    let query = format!("//status[{}]", spec.nodes.iter().map(online).collect::<Vec<_>>().join(" and "));
+    Argv::new("cibadmin").args(["--query", "--xpath", &query])
 }

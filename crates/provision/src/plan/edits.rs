@@ -29,7 +29,7 @@ impl Step {
     }
 
     pub fn asks_fence_device(&self) -> bool {
-        matches!(&self.job, Job::Run(argv, _) if argv.program() == "is_powered" || argv.program().starts_with("fence_"))
+        matches!(&self.job, Job::Run(argv, _) if ["is_powered", "await_power_off"].contains(&argv.program()) || argv.program().starts_with("fence_"))
     }
 
     pub fn file_edit(&self) -> Option<FileEdit<'_>> {

@@ -27,7 +27,8 @@ pub(super) enum PlanReach {
 pub fn forecast_steps(spec: &Spec, facts: &Facts, plan: &Plan) -> Option<Vec<PreviewStep>> {
     let inventory = Inventory::of(facts);
     // A completion asks the scheduler at each change of the CIB, when the probes have their results.
-    if spec.completion().is_some() || !needs_forecast(plan, facts, &inventory) {
+    // So does a rebuild.
+    if spec.completion().is_some() || !spec.origin.carried.is_empty() || !needs_forecast(plan, facts, &inventory) {
         return None;
     }
 

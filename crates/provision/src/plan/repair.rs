@@ -1,14 +1,16 @@
-//! Single changes of a running cluster, whoever has built it: the token of Corosync, and a new disk for a copy of DRBD.
+//! Single changes of a running cluster, whoever has built it: the token of Corosync, a new disk, and a new machine for a node.
 //!
 //! They need no cluster file, and leave no marker: files, values in force and metadata show how far a run has come.
 
 mod disk;
 mod in_force;
+mod node;
 mod token;
 
 pub use disk::DiskReplacement;
 pub use in_force::{CorosyncReport, TokenSettings};
-pub use token::TokenChange;
+pub use node::NodeRebuild;
+pub use token::{Consensus, TokenChange};
 
 use super::{Level, Planner, checks};
 use crate::completion::describe_for_completion;
@@ -23,6 +25,7 @@ pub enum Repair {
     /// After a failed change: what the nodes had before it.
     RestoreToken(TokenSettings),
     Disk(DiskReplacement),
+    Node(NodeRebuild),
 }
 
 /// The name and the nodes of a running cluster. A repair reads all else from the facts.
@@ -34,6 +37,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, repair: &Repair) {
     match repair {
         Repair::Token(change) => token::change(planner, change),
         Repair::RestoreToken(settings) => token::restore(planner, settings),
+        Repair::Node(rebuild) => node::rebuild(planner, rebuild),
         Repair::Disk(replacement) => disk::replace(planner, replacement),
     }
 }
@@ -54,12 +58,12 @@ fn check_cluster(planner: &mut Planner<'_>) -> bool {
     !planner.is_refused()
 }
 
-/// Returns whether all facts are known that the repair needs. It always needs those about the cluster and the system.
+/// Returns whether all facts are known that the repair needs. It always needs those about the cluster, and its files.
 fn check_gaps(planner: &mut Planner<'_>, is_needed: impl Fn(&UnknownFact) -> bool) -> bool {
     let (spec, inventory) = (planner.spec, planner.inventory);
     for index in spec.node_indexes() {
         for Gap { about, what, why } in inventory.node(index).iter().flat_map(|node| &node.gaps) {
-            if matches!(about, UnknownFact::Cluster | UnknownFact::System) || is_needed(about) {
+            if *about == UnknownFact::Cluster || what.starts_with('/') || is_needed(about) {
                 let name = Some(spec.nodes[index].name.as_str());
                 planner.check(
                     Level::Unread,

@@ -16,6 +16,10 @@ pub struct Origin {
     /// Whether the file has `patch-server`, with either value.
     pub(crate) is_patch_server_decided: bool,
     pub(crate) completion: Option<CompletionChoices>,
+    /// The files, the units and the mount points about which a rebuild asks the machines.
+    pub(crate) carried: Vec<String>,
+    pub(crate) units: Vec<String>,
+    pub(crate) mount_points: Vec<String>,
     /// The libvirt host of a completion, as in [`super::Machines::hosts`].
     pub(super) fencing_hosts: Vec<Option<String>>,
     /// The volumes that a service names.

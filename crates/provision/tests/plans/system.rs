@@ -65,7 +65,7 @@ fn apply_step(facts: &mut Facts, step: &Step) {
             }
             machine.files.insert(path.clone(), file);
         }
-        Job::Fetch { from, path, .. } => {
+        Job::Fetch { from, path, .. } | Job::Carry { from, path, .. } => {
             let found = match from {
                 MachineId::Node(from) => machine(facts, *from).files[path].clone(),
                 _ => file(&Input::Text("192.168.122.1 ssh-ed25519 AAAAhost\n".to_owned())),

@@ -221,11 +221,38 @@ impl SimulatedMachines {
         output
     }
 
+    /// `lift_bans`, which keeps them if a service would stop.
+    pub(super) fn lift_bans(&mut self, at: usize, ids: &[&str]) -> CommandOutput {
+        let mut copy = self.clone();
+        for id in ids {
+            copy.cibadmin(at, &["-D"], Element::new("rsc_location", &[("id", id)]).to_string().as_bytes());
+        }
+        copy.settle();
+        if copy.outages > self.outages {
+            return CommandOutput::failed(1, "the bans stay, because the cluster would then stop something\n");
+        }
+        *self = copy;
+        CommandOutput::ok("", 1)
+    }
+
+    pub(super) fn set_node_attribute(&mut self, at: usize, node: &str, name: &str, value: &str) -> CommandOutput {
+        let nodes = self.machines[at].cib.as_ref().and_then(|cib| cib.child("configuration")?.child("nodes"));
+        let Some(id) =
+            nodes.and_then(|all| all.children.iter().find(|own| own.get("uname") == Some(node))).map(Element::id)
+        else {
+            return CommandOutput::failed(105, "Could not map name to a UUID\n");
+        };
+        let pair = Element::new("nvpair", &[("id", &format!("nodes-{id}-{name}")), ("name", name), ("value", value)]);
+        let set = Element::new("instance_attributes", &[("id", &format!("nodes-{id}"))]).with(pair);
+        let update = Element::new("nodes", &[]).with(Element::new("node", &[("id", id)]).with(set));
+        self.cibadmin(at, &["-M", "-c"], update.to_string().as_bytes())
+    }
+
     /// `is_powered`, with the orders for one fence device.
-    pub(super) fn ask_device(&mut self, at: usize, input: &[u8]) -> CommandOutput {
+    pub(super) fn ask_device(&mut self, at: usize, action: &str, input: &[u8]) -> CommandOutput {
         let orders = String::from_utf8_lossy(input);
         let mut agent = "";
-        let mut options = String::from("action=status\n");
+        let mut options = format!("action={action}\n");
         for line in orders.lines() {
             match line.split_once(' ') {
                 Some(("agent", name)) => agent = name,

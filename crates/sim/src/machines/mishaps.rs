@@ -1,10 +1,11 @@
 //! What operators and accidents do to the machines between two runs of hatui, and reads that fail.
 
 use core::net::IpAddr;
+use core::time::Duration;
 
-use super::SimulatedMachines;
 use super::machine::{NO_DISK, Power, SimDisk, SimMachine};
 use super::pool::{self, PoolVolume};
+use super::{InitialMachine, PriorCluster, SimulatedMachines};
 use crate::FencePlatform;
 
 /// A read that fails on a machine that runs.
@@ -83,6 +84,39 @@ impl SimulatedMachines {
         for up in machine.replicas.values_mut().filter(|up| up.disk == index) {
             up.disk = NO_DISK;
         }
+    }
+
+    /// Installs a machine again, with these packages and a blank data disk. As on Debian, their daemons start.
+    pub fn reinstall(&mut self, hostname: &str, packages: &[&str]) {
+        let Some(at) = self.index_of(hostname) else { return };
+        self.power_off(at);
+        let old = &self.machines[at];
+        let initial = InitialMachine {
+            name: old.name.clone(),
+            address: old.address,
+            bmc: old.bmc.clone(),
+            disk: old.disk("/dev/vdb").map_or(0, |disk| old.disks[disk].size),
+            signatures: Vec::new(),
+            packages: packages.iter().map(|name| (*name).to_owned()).collect(),
+            past: PriorCluster::None,
+        };
+        let fresh = SimMachine::from_spec(&initial, self.now.before(Duration::from_hours(1)));
+        self.machines[at] = SimMachine { boots: old.boots + 1, by_hand: old.by_hand.clone(), ..fresh };
+        self.systemctl(at, &["start", "pacemaker"]);
+        self.settle();
+    }
+
+    /// Gives a machine another UUID, as a new definition under libvirt does.
+    pub fn change_uuid(&mut self, hostname: &str) {
+        if let Some(own) = self.index_of(hostname).and_then(|at| self.machines[at].by_hand.as_mut()) {
+            own.uuid.replace_range(..1, "7");
+        }
+    }
+
+    /// Starts a saved machine again, beside the one that has its name now. Only its peer can reach it.
+    pub fn bring_back(&mut self, SavedMachine(saved): &SavedMachine) {
+        self.machines.push(saved.clone());
+        self.settle();
     }
 
     /// Reboots a machine with a new blank disk that gets the kernel name of its first data disk.

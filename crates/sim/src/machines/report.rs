@@ -93,6 +93,10 @@ impl SimulatedMachines {
             report.payload("default-site", DEFAULT_SITE.as_bytes());
         }
         for path in args.iter().skip(9).filter(|path| !path.starts_with("setting=") && !path.starts_with("holders=")) {
+            if let Some(path) = path.strip_prefix("carried=") {
+                self.report_carried(at, path, &mut report);
+                continue;
+            }
             match path.strip_prefix("local=").or_else(|| path.strip_prefix("volume=")) {
                 Some(path) => report.payload(&self.directory_frame(at, path), path.as_bytes()),
                 None => self.report_path(at, path, &mut report),
@@ -130,6 +134,31 @@ impl SimulatedMachines {
         ] {
             if !machine.packages.contains(package) {
                 report.line(&format!("missing name={program}"));
+            }
+        }
+    }
+
+    fn report_carried(&self, at: usize, asked: &str, report: &mut Report) {
+        let machine = &self.machines[at];
+        for (path, file) in
+            machine.files.iter().filter(|(path, _)| *path == asked || (asked.ends_with('/') && path.starts_with(asked)))
+        {
+            report.payload(
+                &format!("carried folder=755:root:root rights={:o}:root:root sum={}", file.mode, sum(&file.content)),
+                path.as_bytes(),
+            );
+        }
+        for (start, package) in [
+            ("/usr/sbin/fence_", "fence-agents"),
+            ("/usr/lib/drbd/", "drbd-utils"),
+            ("/usr/lib/ocf/resource.d/linbit/", "drbd-utils"),
+            ("/usr/lib/ocf/resource.d/heartbeat/", "resource-agents"),
+        ] {
+            if asked.starts_with(start) && machine.packages.contains(package) {
+                report.payload(
+                    &format!("carried folder=755:root:root rights=755:root:root sum=0 package={package}"),
+                    asked.as_bytes(),
+                );
             }
         }
     }

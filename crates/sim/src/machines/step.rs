@@ -81,6 +81,11 @@ impl SimulatedMachines {
             }
             ("install", _) => self.install(at, args),
             ("write", [mode, path]) => self.write(at, mode, path, input),
+            ("carry", [..]) if self.machines[at].is_full => CommandOutput::failed(1, "No space left on device\n"),
+            ("carry", [mode, _, path, _, _]) => {
+                self.machines[at].put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), input);
+                CommandOutput::ok("", 1)
+            }
             ("remove", _) => {
                 for path in args {
                     self.machines[at].files.remove(path);

@@ -28,12 +28,11 @@ impl SimulatedMachines {
         let has = |option: &str| args.contains(&option);
         match name {
             "systemctl" => self.systemctl(at, args),
-            "amend" if let [path, sum, ..] = args => self.machines[at].amend(path, sum, input),
-            "is_powered" => self.ask_device(at, input),
-            "is_monitored_well" => CommandOutput::ok("", 1),
-            "reconfigure" => self.reconfigure(at, input),
             "mount" if let [device, directory] = args => self.mount(at, device, directory),
             "corosync" if has("-t") => self.machines[at].check_corosync(input),
+            "crm_attribute" if let ["-N", node, "-n", name, "-v", value] = args => {
+                self.set_node_attribute(at, node, name, value)
+            }
             "crm_attribute" => self.crm_attribute(at, args),
             "corosync-quorumtool" if args == ["-v", "2"] => self.add_vote(at),
             "corosync-quorumtool" => self.quorum(at),
@@ -111,6 +110,28 @@ impl SimulatedMachines {
                 CommandOutput::ok("", 0)
             }
             "modprobe" | "true" => CommandOutput::ok("", 0),
+            _ => self.run_function(at, name, args, input),
+        }
+    }
+
+    /// A function of the program that runs the steps.
+    fn run_function(&mut self, at: usize, name: &str, args: &[&str], input: &[u8]) -> CommandOutput {
+        let has = |option: &str| args.contains(&option);
+        match name {
+            "amend" if let [path, sum, ..] = args => self.machines[at].amend(path, sum, input),
+            "is_powered" => self.ask_device(at, if has("--on") { "on" } else { "status" }, input),
+            "await_power_off" => CommandOutput::failed(u8::from(self.ask_device(at, "status", input).code != 2), ""),
+            "shut_down_soon" => {
+                self.power_off(at);
+                CommandOutput::ok("", 1)
+            }
+            "set_cib_aside" if !self.machines[at].runs("pacemaker.service") => {
+                self.machines[at].cib = None;
+                CommandOutput::ok("", 1)
+            }
+            "lift_bans" => self.lift_bans(at, args.get(2..).unwrap_or_default()),
+            "is_monitored_well" | "is_probed_as_stopped" => CommandOutput::ok("", 1),
+            "reconfigure" => self.reconfigure(at, input),
             _ => CommandOutput::unknown(name, args),
         }
     }

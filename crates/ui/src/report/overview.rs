@@ -160,7 +160,7 @@ fn changed(spec: &Spec, plan: &Plan) -> Vec<String> {
         machines.insert(step.place);
         match &step.job {
             Job::Install(names) => packages.extend(names),
-            Job::Write { path, .. } | Job::Fetch { path, .. } => files.extend([path]),
+            Job::Write { path, .. } | Job::Fetch { path, .. } | Job::Carry { path, .. } => files.extend([path]),
             Job::Remove(paths) => files.extend(paths),
             _ => {}
         }

@@ -11,8 +11,8 @@ use crate::model::units::{count, format_seconds, millis, size};
 use crate::provision::failover_test::failover_test_estimate;
 use crate::provision::spec::Spec;
 use crate::provision::{
-    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect, install_hint,
-    signature, without_plain_secrets,
+    Check, ExpectedDisk, Facts, FileRights, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect,
+    install_hint, signature, without_plain_secrets,
 };
 use crate::text::{Line, Tone};
 
@@ -182,6 +182,9 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<String> {
         Job::Fetch { from, argv, path, mode } => {
             vec![format!("{path}, mode {mode:04o}: output of `{argv}` on {}", from.name(spec))]
         }
+        Job::Carry { from, path, rights: FileRights { mode, owner }, .. } => {
+            vec![format!("{path}, {owner}, mode {mode:04o}: as on {}", from.name(spec))]
+        }
         Job::Await(limit, argv) => {
             vec![format!("until `{argv}` succeeds, at most {}", format_seconds(limit.as_secs()))]
         }
@@ -348,6 +351,9 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
             "path": path,
             "mode": format!("{mode:04o}"),
         }),
+        Job::Carry { from, path, rights: FileRights { mode, .. }, .. } => {
+            json!({ "kind": "fetch", "from": from.name(spec), "argv": ["cat", path], "path": path, "mode": format!("{mode:04o}") })
+        }
         Job::Await(limit, argv) => json!({ "kind": "await", "argv": argv.as_slice(), "limit_ms": millis(*limit) }),
         Job::Connect => json!({ "kind": "connect" }),
     }

@@ -124,6 +124,9 @@ impl StartObstacle {
                 fix![format!("start {node}, or release the lock: "), Fix::refresh_on(resource, node)]
             }
             Self::Ban { constraint, is_obsolete: true, .. } => drbd_fence_removal(constraint),
+            Self::Ban { constraint, node, .. } if constraint.starts_with(crate::model::REBUILD_BAN_PREFIX) => {
+                super::findings::end_of_rebuild(node)
+            }
             Self::Ban { constraint, .. } => {
                 let removal = Fix::either(
                     Remedy::RemoveConstraint(constraint.clone()),

@@ -84,6 +84,7 @@ impl Cluster {
         for obstacle in &obstacles {
             if let StartObstacle::Ban { node, constraint, .. } = obstacle
                 && constraint.starts_with(crate::model::tools::pacemaker::config::BAN_PREFIX)
+                && !constraint.starts_with(crate::model::REBUILD_BAN_PREFIX)
                 && self.stranded_volumes(now).is_empty()
                 && let Some(all) = self.own_bans(service, node)
             {

@@ -148,7 +148,7 @@ impl ConfiguredResource {
     }
 
     /// The command of each handler, by its name. One of the resource replaces that of `common`.
-    pub(in crate::observe) fn handlers(&self) -> BTreeMap<&str, &str> {
+    pub fn handlers(&self) -> BTreeMap<&str, &str> {
         let sections = self.common.iter().chain([&self.block]).flat_map(|top| blocks_of_kind(top, "handlers"));
         let options = sections.flat_map(|section| &section.options);
         options.filter_map(|option| Some((option.first()?.as_str(), option.get(1)?.as_str()))).collect()

@@ -23,6 +23,12 @@ pub fn shows_shutdown(device: CibElement<'_>) -> bool {
     knows_power(device.agent()) && FenceTraits::of(device.agent()).switches != FenceSwitch::Outlet
 }
 
+/// The values of the parameters that have one of these parts in their names, also those that count as secrets.
+pub fn parameters_named<'c>(device: CibElement<'c>, parts: &[&str]) -> Vec<&'c str> {
+    let all = RegisteredDevice::with_secrets(device).parameters.into_iter();
+    all.filter(|(name, _)| parts.iter().any(|part| name.contains(part))).map(|(_, value)| value).collect()
+}
+
 pub(super) fn address_of(device: CibElement<'_>) -> Vec<String> {
     ADDRESS_PARAMETERS.iter().filter_map(|name| device.parameter(name)).map(str::to_owned).collect()
 }

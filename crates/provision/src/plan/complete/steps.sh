@@ -51,9 +51,12 @@ reconfigure() {
   cibadmin --modify --allow-create --xml-pipe <<<"$xml"
 }
 planned_harm() { # XML
+  local copy=$folder/change
+  cibadmin --query >"$copy.xml" && CIB_file=$copy.xml cibadmin --modify --allow-create --xml-pipe <<<"$1" >&2 && harm_of_copy
+}
+harm_of_copy() {
   local copy=$folder/change line before='' task node
-  cibadmin --query >"$copy.xml" && CIB_file=$copy.xml cibadmin --modify --allow-create --xml-pipe <<<"$1" >&2 &&
-    crm_simulate --xml-file "$copy.xml" --run --save-graph "$copy.graph" >/dev/null && grep -q '<transition_graph' "$copy.graph" || return
+  crm_simulate --xml-file "$copy.xml" --run --save-graph "$copy.graph" >/dev/null && grep -q '<transition_graph' "$copy.graph" || return
   while read -r line; do
     task=${before#* operation=\"} node=${before#* on_node=\"}
     case ${task%%\"*},$line in

@@ -9,7 +9,7 @@ use crate::plan::forecast::{self, PlanReach};
 use crate::plan::storage::{await_resync, capacity};
 use crate::plan::{Level, Phase, Planner, Section};
 use crate::wire::Argv;
-use crate::{Disk, DrbdCopy, Erasure, ExpectedDisk, Job, MachineId};
+use crate::{Disk, DrbdCopy, Erasure, ExpectedDisk, Job, Machine, MachineId};
 
 /// Succeeds once a copy exchanges data with a peer.
 const IS_CONNECTED: &str =
@@ -22,17 +22,19 @@ pub struct DiskReplacement {
 }
 
 /// The copy that is to be filled.
-struct TargetCopy<'a> {
-    index: usize,
-    node: &'a MachineInventory<'a>,
-    file: &'a ConfiguredResource,
-    disk: &'a Disk,
-    copy: DrbdCopy,
+pub(super) struct TargetCopy<'a> {
+    pub(super) index: usize,
+    pub(super) machine: &'a Machine,
+    /// All resources of its node.
+    pub(super) files: &'a [ConfiguredResource],
+    pub(super) file: &'a ConfiguredResource,
+    pub(super) disk: &'a Disk,
+    pub(super) copy: DrbdCopy,
 }
 
-struct Refusal {
-    what: String,
-    fix: String,
+pub(super) struct Refusal {
+    pub(super) what: String,
+    pub(super) fix: String,
 }
 
 fn refusal<T>(what: impl Into<String>, fix: impl Into<String>) -> Result<T, Refusal> {
@@ -78,7 +80,8 @@ fn plan_copy(planner: &mut Planner<'_>, index: usize, name: &str) -> Result<(), 
         return Ok(());
     }
 
-    let target = TargetCopy { index, node, file, disk, copy: node.report.replica(name) };
+    let target =
+        TargetCopy { index, machine: node.report, files: &node.resources, file, disk, copy: node.report.replica(name) };
     if target.copy.is_up_to_date() {
         planner.check(
             Level::Note,
@@ -91,20 +94,21 @@ fn plan_copy(planner: &mut Planner<'_>, index: usize, name: &str) -> Result<(), 
     let source = source(planner, &target)?;
     planner.begin(Phase::Storage);
     if !target.copy.is_inconsistent() {
-        // Metadata that was never used is that of an interrupted run.
-        if !(target.copy.is_new && disk.signatures == ["drbd"]) {
-            create_metadata(planner, &target, &source)?;
-        }
+        ensure_metadata(planner, &target, &source)?;
         if !start(planner, &target) {
             return Ok(());
         }
     }
-    let place = MachineId::Node(index);
-    let connected = Argv::new("sh").args(["-c", IS_CONNECTED, "connected", name]);
-    planner.step(place, format!("wait until {name} is connected"), Job::Await(Duration::from_mins(3), connected), 5);
-    await_resync(planner, index, name, disk.size);
+    await_copy(planner, &target);
     forecast::report(planner, PlanReach::Whole);
     Ok(())
+}
+
+pub(super) fn await_copy(planner: &mut Planner<'_>, target: &TargetCopy<'_>) {
+    let name = target.file.name.as_str();
+    let job = Job::Await(Duration::from_mins(3), Argv::new("sh").args(["-c", IS_CONNECTED, "connected", name]));
+    planner.step(MachineId::Node(target.index), format!("wait until {name} is connected"), job, 5);
+    await_resync(planner, target.index, name, target.disk.size);
 }
 
 /// The resource on a node, and the path of its disk.
@@ -172,8 +176,20 @@ fn source(planner: &Planner<'_>, target: &TargetCopy<'_>) -> Result<DrbdCopy, Re
     Ok(copy.clone())
 }
 
-fn create_metadata(planner: &mut Planner<'_>, target: &TargetCopy<'_>, source: &DrbdCopy) -> Result<(), Refusal> {
+pub(super) fn ensure_metadata(
+    planner: &mut Planner<'_>,
+    target: &TargetCopy<'_>,
+    source: &DrbdCopy,
+) -> Result<(), Refusal> {
     let (name, disk, place) = (target.file.name.as_str(), target.disk, MachineId::Node(target.index));
+    // Metadata that was never used is that of an interrupted run.
+    if target.copy.is_new && disk.signatures == ["drbd"] && capacity(disk.size, target.copy.peers) >= source.size {
+        return Ok(());
+    }
+    if let Some(peer) = sharing_peer(planner, target) {
+        let what = format!("{} has the very metadata of the copy on {peer}: it may be the same disk", disk.path);
+        return refusal(what, "give this node a disk of its own; if it is a clone, clear it by hand: wipefs --all");
+    }
     let erasure = Erasure::of(&planner.spec.nodes[target.index].name, disk);
     check_disk(target, source, &erasure, planner.request.permissions.contains(&erasure))?;
     if !disk.signatures.is_empty() {
@@ -182,7 +198,7 @@ fn create_metadata(planner: &mut Planner<'_>, target: &TargetCopy<'_>, source: &
     }
 
     // With the path of the file, each step checks the very disk that drbdadm opens.
-    let path = target.file.disk(&target.node.report.name).unwrap_or(&disk.path).to_owned();
+    let path = target.file.disk(&target.machine.name).unwrap_or(&disk.path).to_owned();
     let blank = ExpectedDisk { path, signatures: Vec::new(), ..ExpectedDisk::of(disk) };
     // `create-md` asks about any byte at the start of the disk, and `--force` would also override its exclusive open.
     let clear = Argv::new("dd").args([
@@ -194,21 +210,29 @@ fn create_metadata(planner: &mut Planner<'_>, target: &TargetCopy<'_>, source: &
         "status=none",
     ]);
     planner.step(place, format!("clear the first MiB of {}", disk.path), Job::Erase(blank.clone(), clear), 1);
-    let peers = target.node.report.drbd.module.starts_with('9').then(|| format!("--max-peers={}", source.peers));
+    let peers = target.machine.drbd.module.starts_with('9').then(|| format!("--max-peers={}", source.peers));
     let create = Argv::new("drbdadm").arg("create-md").args(peers).arg(name);
     planner.step(place, format!("create DRBD metadata on {}", disk.path), Job::Erase(blank, create), 2);
     Ok(())
 }
 
+/// The other node whose disk has the same UUID of DRBD, which each `create-md` draws.
+fn sharing_peer<'a>(planner: &Planner<'a>, target: &TargetCopy<'_>) -> Option<&'a str> {
+    let uuid = target.disk.uuids.get("drbd")?;
+    let mut peers = planner.spec.node_indexes().filter(|index| *index != target.index);
+    let peer =
+        peers.find(|index| planner.machines[*index].disks.iter().any(|disk| disk.uuids.get("drbd") == Some(uuid)))?;
+    Some(&planner.spec.nodes[peer].name)
+}
+
 fn check_disk(target: &TargetCopy<'_>, source: &DrbdCopy, erasure: &Erasure, may_erase: bool) -> Result<(), Refusal> {
-    let (name, disk, machine) = (target.file.name.as_str(), target.disk, target.node.report);
+    let (name, disk, machine) = (target.file.name.as_str(), target.disk, target.machine);
     let path = &disk.path;
     if !disk.used.is_empty() {
         return refusal(format!("{path} is in use: {}", disk.used.join(", ")), "check the disks: lsblk --fs");
     }
-    let is_named = |other: &Disk| {
-        target.node.resources.iter().filter_map(|file| file.disk(&machine.name)).any(|own| other.is_named(own))
-    };
+    let is_named =
+        |other: &Disk| target.files.iter().filter_map(|file| file.disk(&machine.name)).any(|own| other.is_named(own));
     let stray = machine.disks.iter().find(|other| other.has_metadata() && other.used.is_empty() && !is_named(other));
     if let Some(other) = stray.filter(|_| target.file.disk(&machine.name).is_some_and(|own| disk.is_kernel_name(own))) {
         let what =
@@ -216,8 +240,7 @@ fn check_disk(target: &TargetCopy<'_>, source: &DrbdCopy, erasure: &Erasure, may
         return refusal(what, format!("in the file of {name}, name the right disk by its path in /dev/disk/by-id"));
     }
     if target
-        .node
-        .resources
+        .files
         .iter()
         .any(|file| file.name != name && file.disk(&machine.name).is_some_and(|own| disk.is_named(own)))
     {
@@ -238,7 +261,11 @@ fn check_disk(target: &TargetCopy<'_>, source: &DrbdCopy, erasure: &Erasure, may
     }
     if !disk.signatures.is_empty() && !may_erase {
         let attach = argv!["hatui", "drbd", "attach", name, erasure.node];
-        let keep = if disk.has_metadata() { format!("if it is the copy: {attach}; ") } else { String::new() };
+        let keep = if disk.has_metadata() && target.copy.is_up() {
+            format!("if it is the copy: {attach}; ")
+        } else {
+            String::new()
+        };
         let what = format!("{path} is not blank: {}", disk.signatures.join(", "));
         return refusal(what, format!("{keep}if nobody needs its data, add --erase {erasure}"));
     }
@@ -246,8 +273,8 @@ fn check_disk(target: &TargetCopy<'_>, source: &DrbdCopy, erasure: &Erasure, may
 }
 
 /// Returns whether the copy starts now. One that Pacemaker manages is never started behind its back.
-fn start(planner: &mut Planner<'_>, target: &TargetCopy<'_>) -> bool {
-    let (name, machine, place) = (target.file.name.as_str(), target.node.report, MachineId::Node(target.index));
+pub(super) fn start(planner: &mut Planner<'_>, target: &TargetCopy<'_>) -> bool {
+    let (name, machine, place) = (target.file.name.as_str(), target.machine, MachineId::Node(target.index));
     let node = planner.spec.nodes[target.index].name.as_str();
     let primitives = planner.cib().all("primitive");
     let agent = primitives.iter().find(|primitive| primitive.parameter("drbd_resource") == Some(name));

@@ -89,7 +89,8 @@ impl<'a> NodeCorosync<'a> {
             // The key stays on its node, and Corosync numbers the members of an old interface itself.
             let is_compared =
                 SECTIONS.iter().any(|start| key.starts_with(start)) && key != "totem.key" && !key.contains(".member.");
-            if is_compared && self.file.get(key) != self.in_force.get(key) {
+            let is_of_log = key.strip_prefix("logging.").is_some_and(|rest| !rest.contains('.'));
+            if (is_compared || is_of_log) && self.file.get(key) != self.in_force.get(key) {
                 differing.push(key.as_str());
             }
         }

@@ -20,9 +20,23 @@ const IS_IN_FORCE: &str = r#"line=$(corosync-cmapctl -g "$1") && echo "$line" &&
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TokenChange {
     pub token: u64,
-    /// `None`: it stays as it is written, or follows the token.
-    pub consensus: Option<u64>,
+    /// `None`: it stays as it is written.
+    pub consensus: Option<Consensus>,
     pub allows_lower: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Consensus {
+    /// The file has none, so it is 1.2 times the token.
+    Auto,
+    Fixed(u64),
+}
+
+impl Consensus {
+    /// The value of its line.
+    fn written(self) -> Option<u64> {
+        if let Self::Fixed(milliseconds) = self { Some(milliseconds) } else { None }
+    }
 }
 
 impl TokenChange {
@@ -36,12 +50,14 @@ impl TokenChange {
         let token = before.running_token.saturating_sub(node.addition);
         let mut arguments = vec![token.to_string()];
         if self.consensus.is_some() {
-            arguments.extend(["--consensus".to_owned(), node.running_consensus().to_string()]);
+            arguments
+                .extend(["--consensus".to_owned(), before.consensus.map_or("auto".to_owned(), |old| old.to_string())]);
         }
         if token < self.token {
             arguments.extend(["--confirm".to_owned(), Self::LOWER.to_owned()]);
         }
-        (token != self.token || self.consensus.is_some_and(|new| new != node.running_consensus())).then_some(arguments)
+        (token != self.token || self.consensus.is_some_and(|new| new.written() != before.consensus))
+            .then_some(arguments)
     }
 }
 
@@ -145,7 +161,7 @@ fn wanted_settings(nodes: &[NodeCorosync<'_>], change: &TokenChange) -> TokenSet
     });
     let mut wanted = TokenSettings {
         token: (!is_default).then_some(change.token),
-        consensus: change.consensus.or(first.settings_in_force().consensus),
+        consensus: change.consensus.map_or(first.settings_in_force().consensus, Consensus::written),
         version: None,
         running_token,
     };
@@ -169,9 +185,9 @@ fn check_files(planner: &mut Planner<'_>, nodes: &[NodeCorosync<'_>], wanted: &T
         let mut keys = node.differing_keys();
         keys.retain(|key| match *key {
             TOKEN => number(&node.file, TOKEN) != wanted.token && in_force.running_token != wanted.running_token,
-            CONSENSUS => change.consensus.is_none_or(|new| {
-                ![number(&node.file, CONSENSUS), Some(node.running_consensus())].contains(&Some(new))
-            }),
+            CONSENSUS => change
+                .consensus
+                .is_none_or(|new| ![number(&node.file, CONSENSUS), in_force.consensus].contains(&new.written())),
             key => key != VERSION,
         });
         if node.file.contains_key("totem.key") {
@@ -201,7 +217,7 @@ fn check_times(planner: &mut Planner<'_>, nodes: &[NodeCorosync<'_>], wanted: &T
 
     if consensus < least_consensus {
         let what = format!("consensus is {consensus} ms, and must be at least 1.2 times the token");
-        planner.check(Level::Refused, None, what, format!("add --consensus {least_consensus}"));
+        planner.check(Level::Refused, None, what, format!("add --consensus {least_consensus}, or --consensus auto"));
     }
     if wanted.running_token < highest && !change.allows_lower {
         let [old, new] = [highest, wanted.running_token].map(|token| setting_value(Duration::from_millis(token)));
@@ -237,7 +253,7 @@ fn check_fencing(planner: &mut Planner<'_>, detection: Duration) {
             Level::Refused,
             None,
             what,
-            "choose a shorter token, or give its fence-peer handler a longer --timeout",
+            "choose shorter timeouts, or give its fence-peer handler a longer --timeout",
         );
     }
     if sbd.is_some() {

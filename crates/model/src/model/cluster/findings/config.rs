@@ -156,7 +156,13 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     let expires = if is_obsolete { "expired" } else { "expires" };
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
+    let is_of_rebuild = id.starts_with(crate::model::REBUILD_BAN_PREFIX);
     let (severity, title, meaning) = match kind {
+        LeftoverKind::Ban if is_of_rebuild => (
+            Severity::Warning,
+            format!("{resource}{role} banned from {node} until its rebuild ends"),
+            "Set by the rebuild of that node: the resource cannot fail over there until then",
+        ),
         LeftoverKind::Ban | LeftoverKind::Prefer if is_obsolete => (
             Severity::Info,
             format!("{resource}{role}: expired constraint {id} left over"),
@@ -196,12 +202,19 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     let remove = Fix::deletion("rsc_location", id);
     let (rule, help) = if of_handler && severity == Severity::Info {
         (Rule::HandlerConstraint, Fix::advice("wait for the end of the resync"))
+    } else if is_of_rebuild {
+        (Rule::LeftOver, end_of_rebuild(&node))
     } else if of_handler {
         (Rule::LeftOver, drbd_fence_removal(id))
     } else {
         (Rule::LeftOver, Fix::either(Remedy::RemoveConstraint(id.clone()), remove))
     };
     Finding::new(rule, Topic::Constraint(id.clone()), severity, title).meaning(format!("{meaning}{ends}")).help(help)
+}
+
+/// The fix for the bans of a rebuild. Without them, a probe on a half-built node could stop a service.
+pub(crate) fn end_of_rebuild(node: &str) -> Fix {
+    fix!["wait for the end of the rebuild, or finish it: ", crate::model::argv!["hatui", "node", "rebuild", node]]
 }
 
 /// The fix for a fence constraint that DRBD's unfence handler has left.

@@ -81,7 +81,7 @@ mod values;
 
 pub(crate) use crate::model::tools::pacemaker::status::UNFENCE;
 pub use checks::rule_names;
-pub(crate) use config::drbd_fence_removal;
+pub(crate) use config::{drbd_fence_removal, end_of_rebuild};
 pub use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub use finding::Quote;
 pub(in crate::model) use finding::{Finding, FindingKey};

@@ -16,6 +16,9 @@ pub const LEASE_PREFIX: &str = "hatui-move-";
 /// The prefix of the ids of the bans that hatui creates for a restart or a rolling run. Each expires.
 pub const BAN_PREFIX: &str = "hatui-ban-";
 
+/// The start of the ids of the bans that keep the services off a node until it is rebuilt.
+pub const REBUILD_BAN_PREFIX: &str = "hatui-ban-until-rebuilt-";
+
 /// The target role of a resource that hatui stops only for a restart or a deletion, and without a ban. Pacemaker ignores the case, so the spelling is
 /// the mark: it is written and removed with the stop itself, the status shows it, and the stop of any other tool replaces it.
 pub const TEMPORARY_STOP: &str = "STOPPED";
