@@ -76,7 +76,8 @@ fn find_program(name: &str) -> Result<PathBuf, &'static str> {
 }
 
 fn message(context: &Context, session: &HeadlessSession, due: DueMessage) -> ClusterMessage {
-    ClusterMessage::of(&session.inner, &context.monitored_name(&session.inner), due, context.is_ascii())
+    let name = session.inner.title().map_or_else(|| context.monitored_name(&session.inner), ToString::to_string);
+    ClusterMessage::of(&session.inner, &name, due, context.is_ascii())
 }
 
 async fn send_test(

@@ -32,12 +32,16 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
         let (before, way_on) = (problem.steps.len(), way_on(&mark));
         // A drill may power its node on, and a confirmed fencing would then be false.
         let confirms = |own: &Remedy| matches!(own, Remedy::ConfirmOff(node) if mark.nodes.contains(node));
+        let removes_own_ban =
+            |own: &Remedy| matches!(own, Remedy::RemoveConstraint(id) if is_ban_of_turn(context, id, &mark));
         problem.steps.retain(|step| mark.kind != Some(RunKind::Drill) || !step.names(confirms));
         if problem.steps.len() < before {
             problem.steps.push(way_on);
         } else if is_own_ban(context, problem, &mark) {
             problem.meaning =
                 Some(Text::from(format!("Set by the {} to move the services, and removed by it", mark.noun())));
+            problem.steps = vec![way_on];
+        } else if problem.rule == Rule::NoFailover && problem.steps.iter().any(|step| step.names(removes_own_ban)) {
             problem.steps = vec![way_on];
         } else if context.has_quorum() != Some(false)
             && !matches!(problem.rule.row().run, Some(RunCause::Passing))
@@ -62,7 +66,8 @@ pub(in crate::model::cluster) fn planned_findings(cluster: &Cluster, now: Stamp)
         let is_expected = finding.is_expected_failure(turn);
         let is_cut = turn.has_cut && matches!(finding.rule, Rule::LinkDown | Rule::LinkDisputed | Rule::LinksDown);
         let is_new = finding.since >= turn.began;
-        (is_new && (finding.rule.is_stop() || is_expected || is_cut))
+        // A node whose stack is stopping still reports its old view.
+        (is_new && (finding.rule.is_stop() || finding.rule == Rule::ViewsDiffer || is_expected || is_cut))
             || is_caused(&context, finding, mark)
             || is_own_ban(&context, finding, mark)
     };
@@ -77,9 +82,14 @@ pub(in crate::model::cluster) fn planned_findings(cluster: &Cluster, now: Stamp)
 
 /// Whether a finding is a ban with which a rolling run empties its node.
 fn is_own_ban(context: &RuleContext<'_>, problem: &Finding, mark: &RunMark) -> bool {
-    let Some(id) = problem.left_over().filter(|id| id.starts_with(BAN_PREFIX)) else { return false };
+    problem.left_over().is_some_and(|id| is_ban_of_turn(context, id, mark))
+}
+
+fn is_ban_of_turn(context: &RuleContext<'_>, id: &Text, mark: &RunMark) -> bool {
     let is_of_turn = |ban: &Location| ban.id == *id && ban.node.as_ref().is_some_and(|node| mark.nodes.contains(node));
-    !mark.has_stopped && context.cluster.locations().is_some_and(|all| all.value.iter().any(is_of_turn))
+    id.starts_with(BAN_PREFIX)
+        && !mark.has_stopped
+        && context.cluster.locations().is_some_and(|all| all.value.iter().any(is_of_turn))
 }
 
 fn way_on(mark: &RunMark) -> Fix {
