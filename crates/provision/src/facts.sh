@@ -518,7 +518,7 @@ corosync() {
   done < <(printf '%s\n' "${said}")
   say corosync members="${members#,}" quorate=$quorate vote=$vote added=$added
   # The key of the cluster stays here.
-  ask corosync-cmapctl totem. nodelist. quorum. runtime.config.totem.
+  ask corosync-cmapctl totem. nodelist. quorum. logging. runtime.config.totem.
   [ $code != 0 ] || tell "$(grep -v '^totem\.key ' <<<"$said")" corosync-values
 }
 pacemaker() {
