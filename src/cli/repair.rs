@@ -4,8 +4,6 @@ use core::ops::RangeInclusive;
 
 use clap::Args;
 
-use crate::provision::repair::{Consensus, TokenChange};
-
 /// In milliseconds.
 const TOKENS: RangeInclusive<u64> = 1000..=300_000;
 const CONSENSUSES: RangeInclusive<u64> = 1200..=600_000;
@@ -41,12 +39,19 @@ pub struct TokenArgs {
     ///
     /// With `auto`, or if corosync.conf has none, it is 1.2 times the token.
     #[arg(long, value_name = "MS", value_parser = consensus)]
-    pub(crate) consensus: Option<Consensus>,
+    pub(crate) consensus: Option<ConsensusArg>,
     /// Accept a lower token, with `lower-token`.
-    #[arg(long, value_name = "NAME", value_parser = [TokenChange::LOWER], hide_possible_values = true)]
+    #[arg(long, value_name = "NAME", value_parser = ["lower-token"], hide_possible_values = true)]
     pub(crate) confirm: Option<String>,
     #[command(flatten)]
     pub(crate) repair: RepairArgs,
+}
+
+/// The value of `--consensus`.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum ConsensusArg {
+    Auto,
+    Fixed(u64),
 }
 
 /// The options of `hatui drbd replace-disk`.
@@ -83,8 +88,8 @@ pub struct RebuildArgs {
     pub(crate) repair: RepairArgs,
 }
 
-fn consensus(text: &str) -> Result<Consensus, String> {
-    if text == "auto" { Ok(Consensus::Auto) } else { milliseconds(CONSENSUSES)(text).map(Consensus::Fixed) }
+fn consensus(text: &str) -> Result<ConsensusArg, String> {
+    if text == "auto" { Ok(ConsensusArg::Auto) } else { milliseconds(CONSENSUSES)(text).map(ConsensusArg::Fixed) }
 }
 
 fn milliseconds(range: RangeInclusive<u64>) -> impl Fn(&str) -> Result<u64, String> + Clone {

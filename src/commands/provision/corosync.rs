@@ -7,9 +7,9 @@ use color_eyre::eyre;
 
 use super::apply::{ChangeOutcome, ConfirmOption, review_and_run};
 use super::repair::{self, EndedRepair, ReadNodes};
-use crate::cli::repair::{MachineDemo, TokenArgs};
+use crate::cli::repair::{ConsensusArg, MachineDemo, TokenArgs};
 use crate::commands::{Context, print, send};
-use crate::provision::repair::{Repair, TokenChange, TokenSettings};
+use crate::provision::repair::{Consensus, Repair, TokenChange, TokenSettings};
 use crate::provision::{ProvisionSession, Request, SessionGoal, Task};
 use crate::report::corosync::corosync_lines;
 use crate::runtime::provision::Purpose;
@@ -28,7 +28,11 @@ fn request(repair: Repair) -> Request {
 }
 
 pub(in crate::commands) async fn set_token(context: &Context, args: &TokenArgs) -> eyre::Result<ExitCode> {
-    let change = TokenChange { token: args.token, consensus: args.consensus, allows_lower: args.confirm.is_some() };
+    let consensus = args.consensus.map(|given| match given {
+        ConsensusArg::Auto => Consensus::Auto,
+        ConsensusArg::Fixed(milliseconds) => Consensus::Fixed(milliseconds),
+    });
+    let change = TokenChange { token: args.token, consensus, allows_lower: args.confirm.is_some() };
     let Some(ended) = repair::run(context, &args.repair, request(Repair::Token(change.clone())), |_| ()).await? else {
         return Ok(ExitCode::from(2));
     };
@@ -45,7 +49,7 @@ pub(in crate::commands) async fn set_token(context: &Context, args: &TokenArgs) 
     ended.close().await
 }
 
-/// Takes back a change that has ended halfway, and names the nodes on which that has failed.
+/// Undoes a change that has ended halfway, and names the nodes on which that has failed.
 async fn restore(context: &Context, ended: &EndedRepair, before: TokenSettings) {
     let provisioning = &ended.provisioning;
     let planner = provisioning.planner(request(Repair::RestoreToken(before)));

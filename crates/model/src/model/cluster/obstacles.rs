@@ -4,7 +4,7 @@
 
 use super::findings::{Rule, SHOW_HEALTH, Topic, drbd_fence_removal};
 use crate::model::cluster::reducer::Cluster;
-use crate::model::tools::pacemaker::config::{LeftoverKind, Score};
+use crate::model::tools::pacemaker::config::{LeftoverKind, REBUILD_BAN_PREFIX, Score};
 use crate::model::tools::pacemaker::member::{Health, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
 use crate::model::tools::pacemaker::restrictions::{Restriction, RestrictionOrigin};
@@ -124,7 +124,7 @@ impl StartObstacle {
                 fix![format!("start {node}, or release the lock: "), Fix::refresh_on(resource, node)]
             }
             Self::Ban { constraint, is_obsolete: true, .. } => drbd_fence_removal(constraint),
-            Self::Ban { constraint, node, .. } if constraint.starts_with(crate::model::REBUILD_BAN_PREFIX) => {
+            Self::Ban { constraint, node, .. } if constraint.starts_with(REBUILD_BAN_PREFIX) => {
                 super::findings::end_of_rebuild(node)
             }
             Self::Ban { constraint, .. } => {

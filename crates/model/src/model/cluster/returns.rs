@@ -10,7 +10,7 @@ use crate::model::cluster::reducer::Cluster;
 use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::state::VolumeCopy;
 use crate::model::state::replicas::ReplicaSet;
-use crate::model::tools::pacemaker::config::LeftoverKind;
+use crate::model::tools::pacemaker::config::{LeftoverKind, REBUILD_BAN_PREFIX};
 use crate::model::tools::pacemaker::member::{Member, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Primitive};
 use crate::model::tools::pacemaker::status::Failure;
@@ -84,7 +84,7 @@ impl Cluster {
         for obstacle in &obstacles {
             if let StartObstacle::Ban { node, constraint, .. } = obstacle
                 && constraint.starts_with(crate::model::tools::pacemaker::config::BAN_PREFIX)
-                && !constraint.starts_with(crate::model::REBUILD_BAN_PREFIX)
+                && !constraint.starts_with(REBUILD_BAN_PREFIX)
                 && self.stranded_volumes(now).is_empty()
                 && let Some(all) = self.own_bans(service, node)
             {

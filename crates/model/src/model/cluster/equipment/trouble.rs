@@ -10,11 +10,11 @@ use crate::model::cluster::findings::Rule;
 use crate::model::cluster::open_incident::PastIncident;
 use crate::model::cluster::reducer::Cluster;
 use crate::model::tools::assets::{Asset, AssetKind};
-use crate::model::values::fixes::{Fix, fix};
+use crate::model::tools::drbd::replication::DiskState;
+use crate::model::values::fixes::{Fix, argv, fix};
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::model::values::units::{count, format_seconds, joined};
-use crate::model::{DiskState, argv};
 use crate::wire::Stamp;
 
 const MOST_TROUBLED: usize = 4;

@@ -9,7 +9,7 @@ use super::topic::Topic;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, unknown, warning};
 use crate::model::reports::connection::Feed;
 use crate::model::tools::fencing::fence_setup::is_nonzero;
-use crate::model::tools::pacemaker::config::{HANDLER_PREFIX, LeftoverKind, Location, Score};
+use crate::model::tools::pacemaker::config::{HANDLER_PREFIX, LeftoverKind, Location, REBUILD_BAN_PREFIX, Score};
 use crate::model::tools::pacemaker::status::{Ban, Dc};
 use crate::model::values::fixes::{Fix, Remedy, argv, fix};
 use crate::model::values::ids::{NodeName, ResourceId};
@@ -156,7 +156,7 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     let expires = if is_obsolete { "expired" } else { "expires" };
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
-    let is_of_rebuild = id.starts_with(crate::model::REBUILD_BAN_PREFIX);
+    let is_of_rebuild = id.starts_with(REBUILD_BAN_PREFIX);
     let (severity, title, meaning) = match kind {
         LeftoverKind::Ban if is_of_rebuild => (
             Severity::Warning,
@@ -214,7 +214,7 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
 
 /// The fix for the bans of a rebuild. Without them, a probe on a half-built node could stop a service.
 pub(crate) fn end_of_rebuild(node: &str) -> Fix {
-    fix!["wait for the end of the rebuild, or finish it: ", crate::model::argv!["hatui", "node", "rebuild", node]]
+    fix!["wait for the end of the rebuild, or finish it: ", argv!["hatui", "node", "rebuild", node]]
 }
 
 /// The fix for a fence constraint that DRBD's unfence handler has left.

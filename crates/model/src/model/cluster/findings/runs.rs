@@ -9,10 +9,11 @@ use super::{RuleOutcome, info, raise};
 use crate::model::cluster::reducer::Cluster;
 use crate::model::state::VolumeCopy;
 use crate::model::tools::pacemaker::config::{BAN_PREFIX, Location};
+use crate::model::tools::pacemaker::resource::Role;
 use crate::model::tools::run_mark::{RUN_MARK, RunKind, RunMark};
 use crate::model::values::fixes::{Fix, Remedy, fix};
+use crate::model::values::ids::ResourceId;
 use crate::model::values::text::Text;
-use crate::model::{ResourceId, Role};
 use crate::wire::Stamp;
 
 pub(super) fn marked(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
