@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::{MessageNews, NewsKind};
 use crate::model::claim::Verdict;
-use crate::model::{FindingKey, ResourceId, Text};
+use crate::model::{FindingKey, ResourceId, Rule, Text};
 use crate::wire::Stamp;
 
 /// How long a service must be down. A status can be wrong for a moment, and a shorter outage is reported from the ledger.
@@ -92,6 +92,10 @@ impl Episode {
         match (self.presence, self.belief) {
             (Presence::Present, Belief::Absent) => match condition {
                 Condition::Down(_) => lasted >= OUTAGE_HOLD.min(hold) || self.appearances >= FLAPS,
+                // Without quorum the services stop, and a status may never show that.
+                Condition::Finding(key) if key.rule == Rule::NoQuorum => {
+                    lasted >= OUTAGE_HOLD.min(hold) || self.appearances >= FLAPS
+                }
                 Condition::Finding(_) => lasted >= hold || self.appearances >= FLAPS,
                 Condition::Verdict(_) => lasted >= hold,
             },
@@ -213,7 +217,6 @@ impl Episodes {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::Rule;
 
     fn link() -> Condition {
         Condition::Finding(FindingKey { rule: Rule::LinkDown, subject: Text::new("link 1") })
@@ -257,6 +260,12 @@ mod tests {
     #[test]
     fn finding_that_cannot_be_checked_has_not_ended() {
         assert_eq!(messages(&link(), |at| (at < 100).then_some(true)), [(60, NewsKind::New)]);
+    }
+
+    #[test]
+    fn lost_quorum_does_not_wait() {
+        let lost = Condition::Finding(FindingKey { rule: Rule::NoQuorum, subject: Text::new("cluster") });
+        assert_eq!(messages(&lost, |at| Some(at < 40)), [(3, NewsKind::New), (100, NewsKind::Over)]);
     }
 
     #[test]
