@@ -176,9 +176,10 @@ impl ProvisionContext {
 /// A request with the permissions of the command line.
 fn request(task: Task, disks: &UsedDisks) -> Result<Request, UserError> {
     let permission = |text: &String| {
-        let what = format!("invalid value for --erase or --import: {text}");
-        let invalid = || UserError::usage(what, "copy it from the output of `hatui provision plan`");
-        Ok(Erasure { keeps: disks.import.contains(text), ..Erasure::parse(text).ok_or_else(invalid)? })
+        let keeps = disks.import.contains(text);
+        let what = format!("invalid value for {}: {text}", if keeps { "--import" } else { "--erase" });
+        let invalid = || UserError::usage(what, "run the command without it, and copy the value that it prints");
+        Ok(Erasure { keeps, ..Erasure::parse(text).ok_or_else(invalid)? })
     };
     let permissions = disks.erase.iter().chain(&disks.import).map(permission).collect::<Result<_, UserError>>()?;
     Ok(Request { task, permissions, ..Request::default() })

@@ -42,11 +42,10 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
             problem.meaning =
                 Some(Text::from(format!("Set by the {} to move the services, and removed by it", mark.noun())));
             problem.steps = vec![way_on];
-        } else if problem.rule == Rule::NoFailover && problem.steps.iter().any(|step| step.names(removes_own_ban)) {
-            problem.steps = vec![way_on];
-        } else if context.has_quorum() != Some(false)
-            && !matches!(problem.rule.row().run, Some(RunCause::Passing))
-            && is_caused(context, problem, &mark)
+        } else if (problem.rule == Rule::NoFailover && problem.steps.iter().any(|step| step.names(removes_own_ban)))
+            || (context.has_quorum() != Some(false)
+                && !matches!(problem.rule.row().run, Some(RunCause::Passing))
+                && is_caused(context, problem, &mark))
         {
             problem.steps = vec![way_on];
         }
