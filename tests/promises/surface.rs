@@ -109,7 +109,8 @@ fn documented_json_keys_of_the_release_are_still_documented() {
         let (page, key) = line.split_once(' ').unwrap();
         let text =
             std::fs::read_to_string(format!("{}/docs/reference/json/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-        assert!(text.contains(&format!("\n| `{key}`")), "{line}");
+        let mut first_cells = text.lines().filter_map(|row| row.strip_prefix("| ")?.split(" |").next());
+        assert!(first_cells.any(|cell| cell.contains(&format!("`{key}`"))), "{line}");
     }
 }
 
