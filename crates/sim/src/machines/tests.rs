@@ -122,7 +122,7 @@ fn manual_setup_starts_service() {
         "corosync members=1,2 quorate=yes vote=no added=no",
         "pacemaker online=n1,n2",
         "name of=n2 is=127.0.1.1",
-        "replica name=store format=8 size=4294799360 new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4 \
+        "replica name=store format=8 peers=1 size=4294799360 new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4 \
          generation=000000000000000c clean=yes",
     ];
     for line in lines {
