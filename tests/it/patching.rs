@@ -563,7 +563,12 @@ async fn bans_of_a_killed_run_are_no_way_back_to_an_old_copy() {
         let cluster = session.app.session.live();
         let mut services = cluster.state().status.iter().flat_map(|status| &status.resources);
         let web = services.find(|service| service.id().as_str() == "web").unwrap();
-        assert_eq!(cluster.way_back(web, session.app.session.now()).is_none(), is_old, "{:#?}", cluster.findings());
+        assert_eq!(
+            cluster.way_back(&hatui_model::model::ResourceIndex::of(cluster), web, session.app.session.now()).is_none(),
+            is_old,
+            "{:#?}",
+            cluster.findings()
+        );
     }
 }
 

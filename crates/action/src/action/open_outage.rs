@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use super::intent::Intent;
 use super::verdict::{ActionVerdict, Outcome};
+
 use crate::model::phrases::FIX;
-use crate::model::{Cluster, Fix, Item, NodeName, ResourceId, Rule};
+use crate::model::{Cluster, Fix, Item, NodeName, ResourceId, ResourceIndex, Rule};
 use crate::situation::Situation;
 use crate::situation::operands::list;
 
@@ -113,7 +114,7 @@ pub fn last_words(situation: Situation<'_>, hit: Option<(&ResourceId, &[NodeName
 
 /// What `status` offers, also before its finding is due.
 fn fix_of(service: &Item, situation: Situation<'_>) -> Fix {
-    if let Some(way) = situation.cluster.way_back(service, situation.now) {
+    if let Some(way) = situation.cluster.way_back(&ResourceIndex::of(situation.cluster), service, situation.now) {
         return way.fix;
     }
     let is_stalled = situation.cluster.databases().of(service.id()).is_some_and(|set| set.stall.is_some());

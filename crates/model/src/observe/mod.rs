@@ -89,5 +89,5 @@ pub use preview::graph::read_graph;
 pub use preview::{PreviewReading, preview_argv_within};
 pub use recorded_operations::read_recorded_operations;
 pub use secrecy::{is_mask, public_value, shown_value};
-use sections::locations;
+use sections::{location, locations};
 pub use skeleton::skeleton_of;

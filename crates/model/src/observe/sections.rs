@@ -37,7 +37,7 @@ pub(crate) fn locations(cib: CibElement<'_>) -> Vec<Location> {
     cib.in_section("constraints", "rsc_location").filter(|one| !one.id().is_empty()).map(location).collect()
 }
 
-fn location(constraint: CibElement<'_>) -> Location {
+pub(crate) fn location(constraint: CibElement<'_>) -> Location {
     // An older notation has the rules in `lifetime`.
     let lifetimes = constraint.each("lifetime").flat_map(|lifetime| lifetime.each("rule"));
     let rules: Vec<_> =

@@ -27,7 +27,6 @@ use crate::model::{
 pub use corosync_conf::CorosyncConf;
 pub use drbd_file::ConfiguredResource;
 pub use inspection::{EquipmentReports, inspect};
-pub(crate) use placement::refers_to;
 pub use placement::{constraints_between, mount_of, volume_placement, with_agent};
 
 /// How the id of the set ends that keeps a new resource of a completion unmanaged. An interrupted run continues from it.

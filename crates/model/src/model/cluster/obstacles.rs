@@ -4,6 +4,7 @@
 
 use super::findings::{Rule, SHOW_HEALTH, Topic, drbd_fence_removal};
 use crate::model::cluster::reducer::Cluster;
+use crate::model::cluster::resource_index::ResourceTies;
 use crate::model::tools::pacemaker::config::{LeftoverKind, REBUILD_BAN_PREFIX, Score};
 use crate::model::tools::pacemaker::member::{Health, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
@@ -245,10 +246,30 @@ impl Cluster {
 
     /// What keeps a top-level resource off one node besides the state of that node. Only the health can pass by itself.
     pub fn obstacles_on(&self, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
+        self.obstacles_among(&self.all_restraints(), root, node)
+    }
+
+    /// The first obstacle of each node; empty if a node has none.
+    pub fn obstacles_everywhere(&self, root: &Item) -> Vec<StartObstacle> {
+        self.first_obstacles_among(&self.all_restraints(), root)
+    }
+
+    /// The bans, locations and fail counts of all resources. A single question is not worth an index.
+    fn all_restraints(&self) -> ResourceTies<'_> {
+        let status = self.state().status.as_deref();
+        ResourceTies {
+            bans: status.into_iter().flat_map(|status| &status.bans).collect(),
+            locations: self.locations().into_iter().flat_map(|all| &all.value).collect(),
+            fail_counts: status.into_iter().flat_map(|status| &status.fail_counts).collect(),
+            ..ResourceTies::default()
+        }
+    }
+
+    pub(super) fn obstacles_among(&self, ties: &ResourceTies<'_>, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
         let Some(status) = self.state().status.as_deref() else { return Vec::new() };
         let is_own = |id: &ResourceId| root.has_part(id);
-        let mut found = self.bans(root, node, &is_own);
-        let mut counts = status.fail_counts.iter().filter(|entry| entry.node == *node && is_own(&entry.resource));
+        let mut found = self.bans(ties, root, node);
+        let mut counts = ties.fail_counts.iter().filter(|entry| entry.node == *node && is_own(&entry.resource));
         found.extend(counts.find(|entry| entry.is_reached()).map(|entry| StartObstacle::FailCount {
             resource: entry.resource.clone(),
             node: node.clone(),
@@ -264,10 +285,10 @@ impl Cluster {
         found
     }
 
-    /// The first obstacle of each node; empty if a node has none.
-    pub fn obstacles_everywhere(&self, root: &Item) -> Vec<StartObstacle> {
-        let first =
-            |node: &NodeName| self.node_obstacle(node).or_else(|| self.obstacles_on(root, node).into_iter().next());
+    pub(super) fn first_obstacles_among(&self, ties: &ResourceTies<'_>, root: &Item) -> Vec<StartObstacle> {
+        let first = |node: &NodeName| {
+            self.node_obstacle(node).or_else(|| self.obstacles_among(ties, root, node).into_iter().next())
+        };
         let members = self.state().status.iter().flat_map(|status| &status.members);
         let mut found: Vec<StartObstacle> =
             members.map(|member| first(&member.name)).collect::<Option<_>>().unwrap_or_default();
@@ -276,20 +297,20 @@ impl Cluster {
     }
 
     /// The bans that name the node, and DRBD's. Any other rule is left to the scheduler.
-    fn bans(&self, root: &Item, node: &NodeName, is_own: &dyn Fn(&ResourceId) -> bool) -> Vec<StartObstacle> {
+    fn bans(&self, ties: &ResourceTies<'_>, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
+        let is_own = |id: &ResourceId| root.has_part(id);
         let ban = |constraint: &Text, is_obsolete| StartObstacle::Ban {
             node: node.clone(),
             constraint: constraint.clone(),
             is_obsolete,
         };
-        let shown = self.state().status.iter().flat_map(|status| &status.bans);
-        let shown: Vec<_> = shown.filter(|ban| ban.node == *node && is_own(&ban.resource)).collect();
-        let Some(locations) = self.locations() else {
+        let shown: Vec<_> = ties.bans.iter().filter(|ban| ban.node == *node && is_own(&ban.resource)).collect();
+        if self.locations().is_none() {
             let counted = shown.iter().filter(|shown| !shown.promoted_only || root.has_roles());
             return counted.map(|shown| ban(&shown.id, false)).collect();
-        };
+        }
         let mut found = Vec::new();
-        for location in locations.value.iter().filter(|location| location.resource.as_ref().is_some_and(is_own)) {
+        for location in ties.locations.iter().filter(|location| location.resource.as_ref().is_some_and(is_own)) {
             let is_of_promoted = location.role.as_ref().is_some_and(|role| Role::from(role.as_str()) == Role::Promoted);
             if location.left_by_move() == Some(LeftoverKind::DrbdHandler) {
                 let applies = shown.iter().any(|shown| shown.id == location.id);

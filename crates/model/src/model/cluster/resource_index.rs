@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use super::reducer::Cluster;
-use crate::model::tools::pacemaker::config::{Colocation, StartOrder};
+use crate::model::tools::pacemaker::config::{Colocation, Location, StartOrder};
 use crate::model::tools::pacemaker::placement_rules::{AttributeColocation, PlacementRules, TicketRule};
 use crate::model::tools::pacemaker::resource::{Item, Primitive};
 use crate::model::tools::pacemaker::status::{Ban, FailCount, Failure, PacemakerStatus};
@@ -34,6 +34,7 @@ pub struct ResourceTies<'a> {
     pub followers: Vec<&'a Colocation>,
     pub by_attribute: Vec<&'a AttributeColocation>,
     pub bans: Vec<&'a Ban>,
+    pub locations: Vec<&'a Location>,
     pub fail_counts: Vec<&'a FailCount>,
     /// Those of the resources that have it as their container, such as the connection to its guest node.
     pub inner_fail_counts: Vec<&'a FailCount>,
@@ -56,6 +57,10 @@ impl<'a> ResourceIndex<'a> {
         let Some(status) = cluster.state().status.as_deref() else { return index };
         index.add_status(status);
         index.add_fail_counts(cluster, &status.fail_counts);
+        for location in cluster.locations().into_iter().flat_map(|all| &all.value) {
+            let Some(id) = &location.resource else { continue };
+            index.tie(id, |ties| ties.locations.push(location));
+        }
         if let Some(relations) = cluster.resource_relations() {
             index.add_starts(&relations.colocations, relations.orders.chunks(1));
         }

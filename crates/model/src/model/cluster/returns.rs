@@ -66,17 +66,16 @@ impl Cluster {
     }
 
     /// For a service that no node can run: all steps that let a node run it, if none of them risks data or a fencing.
-    pub fn way_back(&self, service: &Item, now: Stamp) -> Option<WayBack> {
+    pub fn way_back<'a>(&self, index: &ResourceIndex<'a>, service: &'a Item, now: Stamp) -> Option<WayBack> {
         let members = &self.state().status.as_ref()?.members;
         let away = members.iter().filter_map(|member| self.node_obstacle(&member.name));
         // With several nodes away, any of them can have the newest data.
         if away.filter(|own| matches!(own, StartObstacle::Node { .. })).count() > 1 && self.has_copies() {
             return None;
         }
-        let index = ResourceIndex::of(self);
         let fatal: Vec<&Failure> =
             index.ties(service).failures.iter().copied().filter(|own| own.code == Some(NOT_CONFIGURED)).collect();
-        let obstacles = self.obstacles_everywhere(service);
+        let obstacles = self.first_obstacles_among(index.ties(service), service);
         let has_split = self.state().replicas.iter().any(|replica| replica.split().is_some());
         if (obstacles.is_empty() && fatal.is_empty()) || has_split {
             return None;
@@ -93,9 +92,9 @@ impl Cluster {
         }
         let ways = members.iter().filter_map(|member| {
             let mut steps = self.steps_past(service, &fatal, &member.name)?;
-            steps.extend(self.steps_onto(&index, service, &member.name, now)?);
+            steps.extend(self.steps_onto(index, service, &member.name, now)?);
             let is_safe =
-                matches!(steps.as_slice(), [Remedy::Online(_)]) || self.has_current_data(&index, service, member, now);
+                matches!(steps.as_slice(), [Remedy::Online(_)]) || self.has_current_data(index, service, member, now);
             (!steps.is_empty() && is_safe).then_some((&member.name, steps))
         });
         // The cause of a failure is the more likely to be there still, the younger that failure is.
@@ -167,7 +166,7 @@ impl Cluster {
         // A resource that runs must not move, and a volume keeps its constraints.
         let needs_steps = |root: &&Item| root.is_down(&absent) && !root.primitives().any(Primitive::is_drbd);
         for root in chain_of(index, service).into_iter().filter(|root| root.id() == service.id() || needs_steps(root)) {
-            let obstacles = self.obstacles_on(root, node);
+            let obstacles = self.obstacles_among(index.ties(root), root, node);
             let is_banned = obstacles.iter().any(|own| matches!(own, StartObstacle::Ban { .. }));
             let is_excluded =
                 !is_banned && root.id() == service.id() && self.locations_allow(root.id(), node, now) == Some(false);

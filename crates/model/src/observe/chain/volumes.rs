@@ -1,17 +1,49 @@
 //! Which primitives use the devices of a DRBD resource, and whether they follow its promotion.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::ChainReader;
 use super::ties::{TieEnd, TieWay};
 use crate::model::DrbdName;
 use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
 use crate::model::tools::chain::{DeviceHolder, DeviceName, LinkFlaw, VolumeChain};
 use crate::model::tools::cib::CibElement;
-use crate::observe::setup::{constraints_between, refers_to};
+use crate::observe::setup::constraints_between;
 
 /// A primitive that names a device.
 struct DeviceUser<'r, 'c> {
     profile: &'r AgentProfile<'c>,
     device: DeviceName<'c>,
+}
+
+/// The primitives that name a DRBD device.
+#[derive(Default)]
+struct DrbdUsers<'r, 'c> {
+    by_resource: BTreeMap<&'c str, Vec<&'r AgentProfile<'c>>>,
+    /// Those whose device belongs to an unknown resource.
+    unassigned: Vec<&'r AgentProfile<'c>>,
+    /// Their places in that list, by the ids of their services and of all parts of these.
+    places: BTreeMap<&'c str, Vec<usize>>,
+    has_several_volumes: bool,
+}
+
+impl<'r, 'c> DrbdUsers<'r, 'c> {
+    fn of(users: &[DeviceUser<'r, 'c>], volumes: usize) -> Self {
+        let mut all = Self { has_several_volumes: volumes > 1, ..Self::default() };
+        for user in users {
+            match user.device {
+                DeviceName::DrbdResource(name) => all.by_resource.entry(name).or_default().push(user.profile),
+                DeviceName::Drbd => {
+                    for part in user.profile.primitive.top_resource().tree().filter(|part| part.is_resource()) {
+                        all.places.entry(part.id()).or_default().push(all.unassigned.len());
+                    }
+                    all.unassigned.push(user.profile);
+                }
+                DeviceName::Alias | DeviceName::Disk | DeviceName::Other => {}
+            }
+        }
+        all
+    }
 }
 
 impl<'c> ChainReader<'c> {
@@ -22,10 +54,11 @@ impl<'c> ChainReader<'c> {
             .iter()
             .filter_map(|profile| Some(DeviceUser { profile, device: self.facts.device(profile.device?) }));
         let users: Vec<_> = users.collect();
+        let of_drbd = DrbdUsers::of(&users, self.with_purpose(AgentPurpose::Drbd).count());
 
         let agents = self.with_purpose(AgentPurpose::Drbd).map(|profile| profile.primitive);
         let volumes = agents.filter(|agent| agent.top_resource().is_promotable()).map(|agent| {
-            let mut holders = self.named_holders(agent, &users);
+            let mut holders = self.named_holders(agent, &of_drbd);
             if holders.is_empty() {
                 holders = self.likely_holders(agent, &users);
             }
@@ -40,21 +73,22 @@ impl<'c> ChainReader<'c> {
     }
 
     /// Only the nodes have the minor numbers. Without them, a device belongs to the resource that it has a constraint with.
-    fn named_holders<'r>(&self, agent: CibElement<'c>, users: &[DeviceUser<'r, 'c>]) -> Vec<&'r AgentProfile<'c>> {
+    fn named_holders<'r>(&self, agent: CibElement<'c>, users: &DrbdUsers<'r, 'c>) -> Vec<&'r AgentProfile<'c>> {
         let name = agent.parameter("drbd_resource").unwrap_or_default();
-        let named = users.iter().filter(|user| user.device == DeviceName::DrbdResource(name));
-        let mut holders: Vec<_> = named.map(|user| user.profile).collect();
-        if !holders.is_empty() || self.facts.volume(name).is_some_and(|volume| !volume.minors.is_empty()) {
-            return holders;
+        let named = users.by_resource.get(name).cloned().unwrap_or_default();
+        if !named.is_empty() || self.facts.volume(name).is_some_and(|volume| !volume.minors.is_empty()) {
+            return named;
         }
 
-        holders.extend(users.iter().filter(|user| user.device == DeviceName::Drbd).map(|user| user.profile));
-        if holders.len() > 1 || self.with_purpose(AgentPurpose::Drbd).count() > 1 {
+        let holders: Vec<_> = if users.unassigned.len() > 1 || users.has_several_volumes {
             let constraints = ["rsc_colocation", "rsc_order"]
                 .map(|kind| constraints_between(self.cib, kind, &[agent.top_resource()]));
-            holders
-                .retain(|user| constraints.iter().flatten().any(|one| refers_to(*one, user.primitive.top_resource())));
-        }
+            let ids = constraints.iter().flatten().flat_map(|one| one.constrained_ids());
+            let places: BTreeSet<usize> = ids.filter_map(|id| users.places.get(id)).flatten().copied().collect();
+            places.into_iter().map(|place| users.unassigned[place]).collect()
+        } else {
+            users.unassigned.clone()
+        };
         // Of several candidates, those that follow the promotion are meant.
         let mut tied = holders.clone();
         tied.retain(|user| self.holder(user, agent.id()).is_tied());

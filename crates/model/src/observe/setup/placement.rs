@@ -1,13 +1,13 @@
 //! The constraints that decide whether a service can follow its storage to another node.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::ConfiguredResource;
 use crate::model::cluster::findings::setup::{VolumePlacement, confined};
 use crate::model::tools::cib::{CibElement, parse_bool};
 use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{Finding, Location, NodeName, Score};
-use crate::observe::locations;
+use crate::observe::{location, locations};
 
 /// The primitives with an agent.
 pub fn with_agent(entry: CibElement<'_>, agent: KnownAgent) -> Vec<CibElement<'_>> {
@@ -31,18 +31,12 @@ pub fn constraints_between<'c>(
     kind: &'static str,
     resources: &[CibElement<'_>],
 ) -> Vec<CibElement<'c>> {
-    let constraints = cib.in_section("constraints", kind);
-    constraints.filter(|constraint| resources.iter().all(|resource| refers_to(*constraint, *resource))).collect()
-}
-
-fn named_ids(constraint: CibElement<'_>) -> impl Iterator<Item = &str> {
-    let members = constraint.all("resource_ref").into_iter().map(CibElement::id);
-    let ids = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(move |key| constraint.attribute(key));
-    ids.chain(members).flat_map(move |id| constraint.resources_named(id))
-}
-
-pub(crate) fn refers_to(constraint: CibElement<'_>, resource: CibElement<'_>) -> bool {
-    named_ids(constraint).any(|id| resource.find(id).is_some())
+    let names = |constraint: CibElement<'_>, resource: &CibElement<'_>| {
+        constraint.constrained_ids().any(|id| resource.find(id).is_some())
+    };
+    let mut constraints = resources.first().map_or_default(|first| cib.constraints_naming(*first));
+    constraints.retain(|one| one.name() == kind && resources.iter().all(|resource| names(*one, resource)));
+    constraints
 }
 
 /// The constraints of the clone around a DRBD agent, and of the service that mounts its volume.
@@ -55,10 +49,8 @@ pub fn volume_placement<'c>(
     let service = mount.map(CibElement::top_resource);
     let resources = [clone].into_iter().chain(service);
     let constraints = resources.flat_map(|resource| constraints_between(cib, "rsc_location", &[resource]));
-    let ids: BTreeSet<_> = constraints.map(CibElement::id).collect();
-    VolumePlacement {
-        locations: locations(cib).into_iter().filter(|location| ids.contains(location.id.as_str())).collect(),
-    }
+    let by_id: BTreeMap<_, _> = constraints.map(|one| (one.id(), one)).filter(|(id, _)| !id.is_empty()).collect();
+    VolumePlacement { locations: by_id.into_values().map(location).collect() }
 }
 
 /// The services that their locations allow on one node at most. The monitor takes that as intended, so only a change reports it.

@@ -51,6 +51,7 @@ struct CauseSearch<'a> {
     /// The fencing or unfencing that starts wait for.
     fencing: Option<usize>,
     stranded: Vec<StrandedVolume>,
+    foretellers: Vec<usize>,
 }
 
 /// For each finding of the cluster, those that it follows from directly.
@@ -89,6 +90,7 @@ impl<'a> CauseSearch<'a> {
             standstill,
             fencing,
             stranded: cluster.stranded_volumes(now),
+            foretellers: cluster.foretellers(),
         }
     }
 
@@ -178,11 +180,11 @@ impl<'a> CauseSearch<'a> {
         if problem.rule == Rule::OperationSlow {
             return self.of_hang(root);
         }
-        let mut failures = self.status.failures.iter().filter(|_| problem.rule.is_failure());
+        let mut failures = self.index.ties(root).failures.iter().filter(|_| problem.rule.is_failure());
         failures.find_map(|failure| {
             let task = failure.task.as_deref().filter(|task| failure.is_of(id) && *task != "monitor")?;
             let action = TroubledAction { root, resource: id, node: &failure.node, is_promotion: task == "promote" };
-            self.cluster.foretelling(&action)
+            self.cluster.foretelling_among(&self.foretellers, &action)
         })
     }
 
@@ -191,7 +193,9 @@ impl<'a> CauseSearch<'a> {
         let is_slow =
             self.find(&[Rule::OperationSlow], &part.id).is_some() || self.cluster.has_old_operation(&part.id, self.now);
         let (node, is_promotion) = (part.on.first()?, part.role == Role::Promoting);
-        self.cluster.foretelling(&TroubledAction { root, resource: &part.id, node, is_promotion }).filter(|_| is_slow)
+        self.cluster
+            .foretelling_among(&self.foretellers, &TroubledAction { root, resource: &part.id, node, is_promotion })
+            .filter(|_| is_slow)
     }
 
     fn of_service(&self, service: &Item, problem: &Finding) -> Vec<usize> {

@@ -1,8 +1,8 @@
 //! The data that the rules check, and the queries that several rules share.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::finding::Finding;
+use super::finding::{Finding, FindingKey};
 use super::topic::Topic;
 use crate::model::cluster::reducer::Cluster;
 use crate::model::reports::connection::{Feed, Freshness};
@@ -33,6 +33,8 @@ pub(in crate::model) struct RuleContext<'a> {
     pub(super) fence_devices: Vec<&'a Primitive>,
     /// The failures by resource. That of an instance is also under the id without its number.
     failures_by_id: BTreeMap<&'a str, Vec<&'a Failure>>,
+    /// The findings of the previous refresh.
+    shown: BTreeSet<&'a FindingKey>,
 }
 
 impl<'a> RuleContext<'a> {
@@ -48,8 +50,9 @@ impl<'a> RuleContext<'a> {
                 instances.entry(&primitive.id).or_default().push(primitive);
             }
         }
+        let shown = cluster.findings().iter().map(|known| &known.key).collect();
         let mut context =
-            Self { cluster, state, now, primitives, instances, fence_devices, failures_by_id: BTreeMap::new() };
+            Self { cluster, state, now, primitives, instances, fence_devices, failures_by_id: BTreeMap::new(), shown };
         for failure in context.failures() {
             let id = &failure.resource;
             context.failures_by_id.entry(id.as_str()).or_default().push(failure);
@@ -101,9 +104,7 @@ impl<'a> RuleContext<'a> {
     /// one.
     pub(super) fn delay(&self, finding: &Finding, seconds: u64) -> u64 {
         let first = self.cluster.first_status() == Some(self.now);
-        // The findings of the previous refresh.
-        let shown = self.cluster.findings().iter().any(|known| known.is(finding.rule, &finding.subject));
-        if first || shown { 0 } else { seconds }
+        if first || self.shown.contains(&finding.key) { 0 } else { seconds }
     }
 
     /// The state of a node in the status.

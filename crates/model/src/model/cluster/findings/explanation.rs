@@ -363,7 +363,9 @@ impl<'a> OpenIncident<'a> {
             .collect();
         let absent = cluster.absent_nodes(self.now);
         let roots = self.things.resources.iter().filter_map(|id| self.index.root(id));
-        for way in roots.filter(|root| root.is_down(&absent)).filter_map(|root| cluster.way_back(root, self.now)) {
+        for way in
+            roots.filter(|root| root.is_down(&absent)).filter_map(|root| cluster.way_back(self.index, root, self.now))
+        {
             // The findings lack it if the cause of a fencing must be repaired first.
             let is_offered = self.problems.iter().any(|problem| problem.steps.first() == Some(&way.fix));
             if is_offered && !steps.first().is_some_and(|step| way.is_in(step)) {

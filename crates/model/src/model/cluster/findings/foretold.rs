@@ -17,9 +17,19 @@ pub struct TroubledAction<'a> {
 impl Cluster {
     /// The position of that finding. One about the resource itself comes before one about its node.
     pub fn foretelling(&self, action: &TroubledAction<'_>) -> Option<usize> {
+        self.foretelling_among(&self.foretellers(), action)
+    }
+
+    /// The positions of the findings that can foretell any action.
+    pub(super) fn foretellers(&self) -> Vec<usize> {
         let problems = self.counted_findings().enumerate();
-        let found = problems.filter(|(_, problem)| self.foretells(problem, action));
-        found.min_by_key(|(_, problem)| problem.rule.row().causes).map(|(position, _)| position)
+        problems.filter(|(_, problem)| problem.rule.row().causes.is_some()).map(|(position, _)| position).collect()
+    }
+
+    pub(super) fn foretelling_among(&self, foretellers: &[usize], action: &TroubledAction<'_>) -> Option<usize> {
+        let all = self.findings();
+        let found = foretellers.iter().copied().filter(|position| self.foretells(&all[*position], action));
+        found.min_by_key(|position| all[*position].rule.row().causes)
     }
 
     fn foretells(&self, problem: &Finding, action: &TroubledAction<'_>) -> bool {

@@ -187,6 +187,7 @@ pub(super) fn settle(
         }
     }
     since.retain(|key, _| found.contains_key(key));
+    let old: BTreeMap<&FindingKey, &Finding> = old.iter().map(|known| (&known.key, known)).collect();
     let mut findings = Vec::new();
     let mut due = Vec::new();
     for (key, (mut finding, after)) in found {
@@ -197,7 +198,7 @@ pub(super) fn settle(
             continue;
         }
         finding.since = began;
-        let before = old.iter().find(|known| known.is(finding.rule, &finding.subject));
+        let before = old.get(&finding.key);
         for evidence in finding.quotes.iter_mut().map(|quote| &mut quote.line).chain(&mut finding.evidence) {
             let known = before.and_then(|known| {
                 known

@@ -1,12 +1,17 @@
 //! No fix brings a node back before what stands against its return. But a service that is down comes first.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::RuleOutcome;
 use super::context::RuleContext;
 use super::rules::Rule;
 use super::topic::Topic;
+use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::cluster::returns::ReturnHarm;
 use crate::model::tools::pacemaker::member::NodeState;
+use crate::model::tools::pacemaker::resource::Item;
 use crate::model::values::fixes::{Fix, Remedy, fix, own};
+use crate::model::values::ids::{NodeName, ResourceId};
 
 pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     for (node, view) in context.cluster.connected() {
@@ -45,13 +50,29 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
 pub(super) fn offer_ways_back(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     let absent = context.cluster.absent_nodes(context.now);
     let services = context.status().into_iter().flat_map(|status| &status.resources);
-    for service in services.filter(|service| service.is_down(&absent)) {
-        let Some(way) = context.cluster.way_back(service, context.now) else { continue };
-        for result in &mut *results {
-            let RuleOutcome::Found(problem, _) = result else { continue };
-            let is_about_it =
-                problem.reports_outage_of(service) || problem.is(Rule::NodeStandby, &Topic::from(&way.node));
-            if is_about_it && !problem.steps.iter().any(|step| way.is_in(step)) {
+    let down: Vec<&Item> = services.filter(|service| service.is_down(&absent)).collect();
+    if down.is_empty() {
+        return;
+    }
+
+    let index = ResourceIndex::of(context.cluster);
+    let mut of_service: BTreeMap<&ResourceId, BTreeSet<usize>> = BTreeMap::new();
+    let mut of_standby: BTreeMap<NodeName, usize> = BTreeMap::new();
+    for (position, result) in results.iter().enumerate() {
+        let RuleOutcome::Found(problem, _) = result else { continue };
+        for root in problem.down.iter().flat_map(|title| &title.services).filter_map(|id| index.root(id)) {
+            of_service.entry(root.id()).or_default().insert(position);
+        }
+        if let (Rule::NodeStandby, Topic::Node(node)) = (problem.rule, &problem.subject) {
+            of_standby.insert(node.clone(), position);
+        }
+    }
+    for service in down {
+        let Some(way) = context.cluster.way_back(&index, service, context.now) else { continue };
+        for position in of_service.get(service.id()).into_iter().flatten().chain(of_standby.get(&way.node)) {
+            if let RuleOutcome::Found(problem, _) = &mut results[*position]
+                && !problem.steps.iter().any(|step| way.is_in(step))
+            {
                 problem.steps.insert(0, way.fix.clone());
             }
         }

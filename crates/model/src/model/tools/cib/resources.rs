@@ -47,7 +47,13 @@ impl<'c> CibElement<'c> {
         all.resources().filter(|resource| resource.get("template") == id).map(Self::id).collect()
     }
 
-    /// The class of the agent of a primitive: `ocf`, `stonith`.
+    /// The resources that a constraint names, also through a set, a tag or a template.
+    pub(crate) fn constrained_ids(self) -> impl Iterator<Item = &'c str> {
+        let members = self.all("resource_ref").into_iter().map(Self::id);
+        let ids = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(move |key| self.attribute(key));
+        ids.chain(members).flat_map(move |id| self.resources_named(id))
+    }
+
     /// The attribute of a `ping` resource, with its value on a node that reaches all hosts.
     pub(crate) fn full_ping_attribute(self) -> Option<(&'c str, usize)> {
         let hosts = self.parameter("host_list")?.split_whitespace().count();
@@ -55,6 +61,7 @@ impl<'c> CibElement<'c> {
         Some((self.parameter("name").unwrap_or("pingd"), multiplier.saturating_mul(hosts)))
     }
 
+    /// The class of the agent of a primitive: `ocf`, `stonith`.
     pub fn class(self) -> &'c str {
         self.template().unwrap_or(self).get("class")
     }

@@ -3,7 +3,7 @@
 use core::fmt;
 use core::hash::{Hash as _, Hasher as _};
 use core::iter::successors;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::DefaultHasher;
 use std::sync::OnceLock;
 
@@ -33,6 +33,8 @@ pub struct CibDocument {
     sections: Vec<usize>,
     /// The positions of the elements that have an id, ordered by it. Many documents are never asked for one.
     by_id: OnceLock<Vec<usize>>,
+    /// The positions of the constraints, by each resource that they name.
+    constraints_by_resource: OnceLock<BTreeMap<String, Vec<usize>>>,
     read_at: Option<Stamp>,
 }
 
@@ -68,7 +70,13 @@ pub struct CibElement<'c> {
 impl CibDocument {
     /// `parts` begins with the root.
     pub fn new(parts: Vec<CibPart>) -> Self {
-        let mut document = Self { parts, sections: Vec::new(), by_id: OnceLock::new(), read_at: None };
+        let mut document = Self {
+            parts,
+            sections: Vec::new(),
+            by_id: OnceLock::new(),
+            constraints_by_resource: OnceLock::new(),
+            read_at: None,
+        };
         let top = document.configuration();
         let found = SECTIONS.iter().filter_map(|name| if top.name() == *name { Some(top) } else { top.child(name) });
         document.sections = found.map(|section| section.position).collect();
@@ -117,7 +125,7 @@ impl CibDocument {
                 });
             }
         }
-        self
+        Self { constraints_by_resource: OnceLock::new(), ..self }
     }
 
     /// Makes a secret of the whole value of a pair.
@@ -306,6 +314,22 @@ impl<'c> CibElement<'c> {
     /// The element of the document that has this name and id.
     pub fn lookup(self, name: &str, id: &str) -> Option<Self> {
         self.document.with_id(id).find(|element| element.name() == name)
+    }
+
+    /// The constraints of the document that name a resource or a part of it, in their order.
+    pub fn constraints_naming(self, resource: CibElement<'_>) -> Vec<Self> {
+        let index = self.document.constraints_by_resource.get_or_init(|| {
+            let mut index: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+            for constraint in self.section("constraints").into_iter().flat_map(Self::children) {
+                for id in constraint.constrained_ids() {
+                    index.entry(id.to_owned()).or_default().push(constraint.position);
+                }
+            }
+            index
+        });
+        let lists = resource.tree().filter_map(|part| index.get(part.attribute("id")?));
+        let positions: BTreeSet<usize> = lists.flatten().copied().collect();
+        positions.into_iter().map(|position| self.document.at(position)).collect()
     }
 
     /// The time of a recorded CIB.
