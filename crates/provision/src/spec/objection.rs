@@ -18,6 +18,9 @@ use crate::wire::without_domain;
 const SYSTEM_UNITS: &str = "ssh sshd corosync corosync-qdevice corosync-notifyd pacemaker pacemaker_remote pcsd sbd drbd \
     networking NetworkManager dbus udev chrony chronyd multipathd iscsid open-iscsi";
 
+/// `vdb` to `vdy`: the system and its seed take the other two letters.
+const MOST_DATA_DISKS: usize = 24;
+
 /// The directories in `/var/lib` that a node needs for itself.
 const SYSTEM_STATE: &str = "pacemaker corosync heartbeat drbd dkms dpkg apt systemd";
 
@@ -60,6 +63,9 @@ pub(super) fn find(draft: &Draft) -> Vec<Objection> {
     }
     draft.machines.iter().for_each(|machines| found.check_machines(machines));
     found.check_nodes(draft);
+    if draft.machines.is_some() {
+        found.check_disk_counts(draft);
+    }
     for (index, volume) in draft.volumes.iter().enumerate().filter(|(_, volume)| !volume.remove) {
         found.check_volume(index, volume, draft.machines.is_some());
     }
@@ -139,6 +145,27 @@ impl Objections {
                 // The report of a machine shows that a loopback address is on no card.
                 let address = value::address(text).ok().filter(|address| !address.is_loopback());
                 self.add(about, key(name), text, address.and_then(address_flaw).or(mixed));
+            }
+        }
+    }
+
+    /// Objects to the first volume that a machine has no disk for.
+    fn check_disk_counts(&mut self, draft: &Draft) {
+        for (place, node) in draft.nodes.iter().filter(|node| !node.remove).enumerate() {
+            let has_copy =
+                |volume: &VolumeDraft| volume.nodes.contains(&node.name) || (volume.nodes.is_empty() && place < 2);
+            let mut own = draft.volumes.iter().enumerate().filter(|(_, volume)| !volume.remove && has_copy(volume));
+            if let Some((index, volume)) = own.nth(MOST_DATA_DISKS) {
+                let why = format!(
+                    "hatui gives a machine at most {MOST_DATA_DISKS} data disks: put fewer volumes on {}",
+                    node.name
+                );
+                return self.add(
+                    &Objected::Volume(volume.name.clone()),
+                    format!("volume.{index}.name"),
+                    &volume.name,
+                    Some(why),
+                );
             }
         }
     }

@@ -129,6 +129,21 @@ fn names_with_another_meaning_for_drbd_are_refused() {
 }
 
 #[test]
+fn volume_for_which_a_machine_has_no_disk_is_refused_with_the_limit() {
+    let with_volumes = |count: usize| {
+        refusals_after(|draft| {
+            for number in draft.volumes.len()..count {
+                let mut volume = draft.volumes[0].clone();
+                (volume.name, volume.mount) = (format!("v{number}"), format!("/srv/v{number}"));
+                draft.volumes.push(volume);
+            }
+        })
+    };
+    assert!(!with_volumes(24).contains("data disks"));
+    assert!(with_volumes(25).contains("at most 24 data disks"));
+}
+
+#[test]
 fn values_that_cannot_work_are_refused() {
     let text = |text: &str| Some(text.to_owned());
     let size = |size: &str| refusals_after(|draft| draft.volumes[0].size = text(size));
