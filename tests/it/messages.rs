@@ -28,8 +28,12 @@ struct Watcher {
 }
 
 async fn pair() -> Session {
+    cluster("two-nodes").await
+}
+
+async fn cluster(scenario: &str) -> Session {
     let clock = Clock::starting_at(START);
-    let sim = Sim::with_records(&Scenario::named("two-nodes").unwrap(), 7, START);
+    let sim = Sim::with_records(&Scenario::named(scenario).unwrap(), 7, START);
     let mut session = Session::on(SimulatedCluster::new(sim, move || clock.now()), clock, StateDir::nowhere());
     session.until_live().await;
     session
@@ -239,6 +243,22 @@ async fn fencing_that_a_run_has_not_ordered_is_told_and_unplanned() {
     watcher.pass(20).await;
     assert_has(&watcher.expect(&["fencing"])[0], &["ha-node-2 was fenced", "RUN: a rolling run"]);
     assert_has(&watcher.history(ReportFormat::Json).await, &["it had not ordered the fencing of ha-node-2"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn lost_quorum_or_a_cluster_that_is_down_ends_the_silence_of_a_turn() {
+    for (stopped, rule) in [(0..1, "no-quorum"), (0..2, "cluster-down")] {
+        let mut operator = cluster("three-nodes").await;
+        let mut watcher = Watcher::of(operator.second().await, 120);
+        watcher.beside(patching::begin(&mut operator, "-- /root/upgrade.sh")).await;
+        watcher.beside(patching::until_shown(&mut operator, "ha-node-3 │ (simulated")).await;
+        drop(operator);
+        assert!(watcher.session.app.session.live().planned_turn().is_some());
+        stopped.for_each(|node| watcher.inject(FaultTarget::Stack(node), false));
+        watcher.pass(40).await;
+        let status = crate::causes::status(&watcher.session.app);
+        assert!(watcher.session.finding(rule).is_some() && !status.contains("PLANNED WORK"), "{status}");
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -97,10 +97,18 @@ impl PlannedWork {
         }
 
         let stays_down = self.down_since.is_some_and(|since| now.since(since) >= LONGEST_PAUSE);
+        // Then no status may ever show that the services have stopped.
+        let lasts = |finding: &Finding| {
+            matches!(finding.rule, Rule::NoQuorum | Rule::ClusterDown) && now.since(finding.since) >= DATING_ERROR
+        };
+        let is_halted = cluster.counted_findings().any(lasts);
         let seen = &mut self.turns[position];
         seen.seen_at = now;
-        seen.has_gone_wrong |=
-            mark.has_stopped || stays_down || seen.has_other_fencing(cluster) || seen.has_other_failure(cluster);
+        seen.has_gone_wrong |= mark.has_stopped
+            || stays_down
+            || is_halted
+            || seen.has_other_fencing(cluster)
+            || seen.has_other_failure(cluster);
     }
 
     fn turn_at(&self, at: Stamp) -> Option<&SeenTurn> {
