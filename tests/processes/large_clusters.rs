@@ -71,6 +71,8 @@ async fn changes_of_a_large_cib_keep_its_status_and_its_schema() {
     let stages = read(&preview(&large, restart, "").await).simulations;
     let changes: Vec<_> = stages.iter().flat_map(|stage| stage.changes.iter().flatten()).map(phrase).collect();
     assert_eq!(changes, ["stop service-1 on node-1", "start service-1 on node-1"]);
+    let unsettled = preview(&large, "settle set resource service-1 target-role Stopped plan 0", "").await;
+    assert!(unsettled.contains("open why=large"), "{unsettled}");
     let invalid = "try 6 cibadmin --create --scope constraints --xml-text <unknown/> brief plan 0";
     assert!(preview(&large, invalid, "").await.contains("bye why=failed"));
 }

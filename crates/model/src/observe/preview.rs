@@ -44,14 +44,16 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
 pub enum OpenEnd {
     /// The copy of the CIB lacks the result of a plan, so the next one is unknown.
     NoResult,
+    /// hatui has not asked for that result.
+    TooLarge,
     Endless,
     Cyclic,
 }
 
 impl OpenEnd {
-    /// Whether the fault is the cluster's, and not a limit of `crm_simulate`.
+    /// Whether the fault is the cluster's, and not a limit of `crm_simulate` or hatui.
     pub fn never_settles(self) -> bool {
-        self != Self::NoResult
+        self >= Self::Endless
     }
 
     /// Whether it is the end of this simulation. Only a cyclic plan is marked.
@@ -62,6 +64,7 @@ impl OpenEnd {
     pub fn description(self) -> &'static str {
         match self {
             Self::NoResult => "crm_simulate gave no complete result of its plan",
+            Self::TooLarge => "hatui's limit is a CIB of 200 kB, with 50 kB of configuration",
             Self::Endless => "the cluster would not settle, because each plan leads to another one",
             Self::Cyclic => "Pacemaker cannot run its plan, because operations wait for each other",
         }
@@ -154,6 +157,7 @@ impl PreviewReading {
                 let why = match frame.text("why") {
                     Some("cyclic") => OpenEnd::Cyclic,
                     Some("endless") => OpenEnd::Endless,
+                    Some("large") => OpenEnd::TooLarge,
                     _ => OpenEnd::NoResult,
                 };
                 self.open_end = self.open_end.max(Some(why));

@@ -15,6 +15,9 @@ use crate::situation::headline::{Detail, Headline, WorstFirst};
 use crate::situation::operands::list;
 use crate::situation::remark::{Remark, RemarkLevel};
 
+/// More services share one clause. The table below the summary has each.
+const MOST_SINGLE_SERVICES: usize = 4;
+
 /// The kind of a line of the summary, from harmless to bad.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SummaryLevel {
@@ -139,17 +142,20 @@ impl Preview {
         let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
         let mut services = self.interrupted_services(plan, situation);
         services.retain(|root| !root.primitives().any(|part| down.contains(&part.id)));
-        let text = |root: &&Item| {
+        let fate = |root: &Item| {
             let parts: Vec<_> = root.service_parts().into_iter().map(|part| part.id).collect();
             match last_downtime(&parts).filter(|_| moves) {
-                Some(downtime) => format!("{} would be down {}", root.id(), downtime.about()),
-                None if root.shape() == ServiceShape::Clone => {
-                    format!("{} would be interrupted on all nodes", root.id())
-                }
-                None => format!("{} would be interrupted", root.id()),
+                Some(downtime) => format!("would be down {}", downtime.about()),
+                None if root.shape() == ServiceShape::Clone => "would be interrupted on all nodes".to_owned(),
+                None => "would be interrupted".to_owned(),
             }
         };
-        let texts: Vec<String> = services.iter().map(text).collect();
+        let texts: Vec<String> = if services.len() > MOST_SINGLE_SERVICES {
+            let names: Vec<_> = services.iter().map(|root| root.id()).collect();
+            vec![format!("{} would be interrupted", crate::model::units::list(&names))]
+        } else {
+            services.iter().map(|root| format!("{} {}", root.id(), fate(root))).collect()
+        };
         let fix = services.iter().find_map(|root| self.interleave_advice(root, situation));
         (!texts.is_empty()).then(|| Detail { helps: fix, ..Detail::new(SummaryLevel::Interruption, list(&texts)) })
     }

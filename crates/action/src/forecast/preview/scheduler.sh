@@ -116,7 +116,10 @@ end_without_result() {
 # Plans again from the result of the last plan, as the cluster does, until nothing is left to do.
 settle() {
   if [ "$how" != simulate ]; then
-    case $output in *'<actions/>'*) ;; *) say 'open why=no-result' ;; esac
+    case $output in
+      *'<actions/>'*) ;;
+      *) if [ "$how" = brief ] && is_large; then say 'open why=large'; else say 'open why=no-result'; fi ;;
+    esac
     return
   fi
   events=none
