@@ -13,7 +13,8 @@ use hatui_ui::report::metrics;
 use crate::causes::{status, why};
 use crate::support::key_session::{Session, is_page_stable};
 
-pub(crate) const RULES: [&str; 12] = [
+pub(crate) const RULES: [&str; 13] = [
+    "cib-discarded",
     "not-reset",
     "card-down",
     "sbd-disk",
@@ -291,4 +292,47 @@ async fn service_address_on_a_card_that_is_down_is_unreachable() {
     let text = after(&mut session, 0, "cards rc=0", &address(SERVICE_ADDRESS)).await;
     assert_has(&text, &["CRITICAL", "web-ip unreachable: its card eth1 is down on ha-node-1", "ip link set eth1 up"]);
     assert_has(&after(&mut session, 0, "cards rc=0", "").await, &["HEALTHY"]);
+}
+
+const EMPTY_START: &str = "Continuing with an empty configuration.";
+const SET_ASIDE: &str =
+    "Archived unusable file /var/lib/pacemaker/cib/cib.xml as /var/lib/pacemaker/cib/cib.auto.Xq3Lp0";
+
+async fn log_start_of_cib(session: &mut Session, messages: &[&str]) -> String {
+    let now = session.app.session.now().secs();
+    let entry = |message: &&str| {
+        format!(
+            "__REALTIME_TIMESTAMP={now}000000\nSYSLOG_IDENTIFIER=pacemaker-based\nPRIORITY=4\nMESSAGE={message}\n\n"
+        )
+    };
+    let entries: String = messages.iter().map(entry).collect();
+    after(session, 1, &format!("errors rc=0 how=journal now={now} zone=+0000"), &entries).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn discarded_cib_comes_first_unless_the_cluster_is_new_or_the_peer_had_one() {
+    let mut session = cluster(&[]).await;
+    assert_has(&log_start_of_cib(&mut session, &[SET_ASIDE, EMPTY_START]).await, &["HEALTHY"]);
+
+    let resources = &USUAL[USUAL.find("<resources>").unwrap()..USUAL.find("<rsc_defaults>").unwrap()];
+    let devices = &USUAL[USUAL.find("[[fence]]").unwrap()..];
+    let mut session = cluster(&[
+        [resources, "<resources/><constraints/>"],
+        [devices, ""],
+        ["two_node = true", "two_node = true\nfence = []\ndrbd = []"],
+    ])
+    .await;
+    let new = log_start_of_cib(&mut session, &[EMPTY_START]).await;
+    assert!(!new.contains("discarded") && new.contains("provision complete"), "{new}");
+    let text = log_start_of_cib(&mut session, &[SET_ASIDE, EMPTY_START]).await;
+    let first = text.lines().next().unwrap();
+    assert!(first.starts_with("CRITICAL") && first.contains("has discarded its configuration"), "{text}");
+    assert_has(&text, &["crm_verify --xml-file /var/lib/pacemaker/cib/cib.auto.Xq3Lp0"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn quoted_address_is_named_as_its_resource() {
+    let mut session = cluster(&[]).await;
+    let text = log(&mut session, "pacemaker-attrd", "Cannot reach 10.10.0.100:443", &[100, 70, 40, 10]).await;
+    assert_has(&text, &["10.10.0.100 belongs to web-ip, which runs on ha-node-1"]);
 }

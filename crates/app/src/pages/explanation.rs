@@ -28,7 +28,11 @@ pub fn entry_line(context: &PageContext<'_>, explanation: &IncidentExplanation, 
         EntryKind::Suspect | EntryKind::Finding => (Tone::Plain, "also: "),
         EntryKind::LastChange => (Tone::Plain, "last change: "),
         EntryKind::Consequence => (Tone::Plain, "follows: "),
-        EntryKind::Difference | EntryKind::ChangedFile | EntryKind::Logged | EntryKind::Background => (Tone::Plain, ""),
+        EntryKind::Owner
+        | EntryKind::Difference
+        | EntryKind::ChangedFile
+        | EntryKind::Logged
+        | EntryKind::Background => (Tone::Plain, ""),
     };
     let text = format!("{label}{}", entry.title);
     match entry.at {
@@ -52,6 +56,14 @@ pub fn put_top(context: &PageContext<'_>, explanation: &IncidentExplanation, pag
         page.rank(Importance::Evidence);
         entry.quotes.iter().for_each(|quote| put_quote(context, quote, 2, page));
     }
+}
+
+/// The cause and the fix alone.
+pub fn put_summary(context: &PageContext<'_>, explanation: &IncidentExplanation, page: &mut PageBuilder) {
+    for cause in explanation.entries.iter().take(1) {
+        page.item(0, entry_line(context, explanation, cause));
+    }
+    page.fix(2, &rendered(context.cluster, &explanation.steps()));
 }
 
 /// All entries. The fix follows those that `status` can show too.

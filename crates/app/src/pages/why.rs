@@ -13,7 +13,7 @@ use crate::model::cluster::headline::verdict_word;
 use crate::model::cluster::open_incident::{PastFailure, PastIncident};
 use crate::model::reports::errors::NodeError;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, Role, Rule, Takeover};
+use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, ResourceIndex, Role, Rule, Takeover};
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
@@ -160,6 +160,7 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
     let mut ids: Vec<_> = own.flat_map(Item::primitives).map(|part| &part.id).chain([&why.resource]).collect();
     ids.extend(ends.iter().filter(|end| end.kind() == "failures").map(|end| &end.resource));
 
+    let index = ResourceIndex::of(cluster);
     let all = status.failures.iter().chain(&status.failed_probes);
     let shown: Vec<_> = all.filter(|failure| ids.iter().any(|id| failure.is_of(id))).take(MOST_LINKS).collect();
     if !shown.is_empty() {
@@ -191,7 +192,7 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
         let is_cause = cause.is_some_and(|cause| {
             cause.rule.is_failure() && cause.subject.resource().is_some_and(|id| failure.is_of(id))
         });
-        if let Some(outlook) = cluster.outlook(failure, context.now).filter(|_| !is_cause) {
+        if let Some(outlook) = cluster.outlook(&index, failure, context.now).filter(|_| !is_cause) {
             page.item(4, Line::plain(outlook.text));
             page.fix(4, &Vec::from_iter(outlook.fix.map(|fix| cluster.render(&fix).into())));
         }

@@ -59,8 +59,10 @@ impl Cluster {
     /// Whether the locations let a resource run on a node; `None`: unknown.
     pub(in crate::model) fn locations_allow(&self, id: &ResourceId, node: &NodeName, now: Stamp) -> Option<bool> {
         let resource = self.configured_resource(id)?;
-        let attributes = NodeAttributes::of(resource, node, self.state().status.as_deref());
-        self.readiness().rules()?.located.allows(resource, &attributes, Some(now)).ok()
+        let located = &self.readiness().rules()?.located;
+        // A node can have an attribute for each resource.
+        let status = self.state().status.as_deref().filter(|_| located.has_rules(resource));
+        located.allows(resource, &NodeAttributes::of(resource, node, status), Some(now)).ok()
     }
 
     /// The node with the newest constraints and options. That is the source of the status, unless it has yet to send those that

@@ -1,6 +1,7 @@
 //! What Pacemaker will do next about a resource that has failed on a node, and when.
 
 use super::reducer::Cluster;
+use super::resource_index::ResourceIndex;
 use crate::model::tools::chain::agents::NOT_CONFIGURED;
 use crate::model::tools::cib::parse_bool;
 use crate::model::tools::cib::rule_dates::printed_time;
@@ -23,11 +24,12 @@ pub struct FailureOutlook {
 
 impl Cluster {
     /// `None`: the failure has no fail count, or Pacemaker does not decide by it.
-    pub fn outlook(&self, failure: &Failure, now: Stamp) -> Option<FailureOutlook> {
+    pub fn outlook(&self, index: &ResourceIndex<'_>, failure: &Failure, now: Stamp) -> Option<FailureOutlook> {
         let (id, node) = (&failure.resource, &failure.node);
-        let status = self.state().status.as_ref()?;
-        let entry = status.fail_counts.iter().find(|entry| failure.is_of(&entry.resource) && entry.node == *node)?;
-        let part = status.primitives().find(|part| failure.is_of(&part.id))?;
+        let root = index.root(id)?;
+        let entry =
+            index.ties(root).fail_counts.iter().find(|entry| failure.is_of(&entry.resource) && entry.node == *node)?;
+        let part = root.primitives().find(|part| failure.is_of(&part.id))?;
         let task = failure.task.as_deref()?;
         let on_fail = self.readiness().rules().and_then(|rules| rules.on_fail_of(&part.id, task));
         let is_left_alone = part.blocked == Some(true) || part.managed == Some(false) || !part.is_enabled();
@@ -65,7 +67,7 @@ impl Cluster {
                 let command = argv!["crm_resource", "-r", id, "--meta", "-p", "migration-threshold", "-v", next];
                 let edit = Fix::edit(argv!["resource", "meta", id, format!("migration-threshold={next}")], command);
                 let fix = fix!["to let it leave after the next failure (it stops if no other node can run it): ", edit];
-                let is_single = status.primitives().filter(|part| failure.is_of(&part.id)).count() == 1;
+                let is_single = root.primitives().filter(|part| failure.is_of(&part.id)).count() == 1;
                 FailureOutlook {
                     text: format!("{so_far}. Without a migration-threshold, Pacemaker keeps restarting it there"),
                     fix: is_single.then_some(fix),

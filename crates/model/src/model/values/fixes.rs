@@ -4,6 +4,7 @@
 //! so that no name from a node can add a second command to what the operator pastes.
 
 mod common;
+mod premise;
 mod remedy;
 
 use core::fmt::{self, Display};
@@ -13,6 +14,7 @@ use serde::{Serialize, Serializer};
 use crate::model::values::ids::NodeName;
 use crate::wire::Argv;
 
+pub(crate) use premise::Premise;
 pub use remedy::Remedy;
 
 /// Joins advice, commands and other fixes to one line: `fix!["repair the disk, then: ", argv!["drbdadm", "attach", name]]`.
@@ -74,6 +76,7 @@ pub struct Fix {
     parts: Vec<FixPart>,
     /// Whether it is shown where a key would act on something else.
     avoids_keys: bool,
+    premise: Option<Premise>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,7 +100,7 @@ enum FixPart {
 
 impl Fix {
     fn of(part: FixPart) -> Self {
-        Self { parts: vec![part], avoids_keys: false }
+        Self { parts: vec![part], ..Self::default() }
     }
 
     /// Words to a person. A command of hatui belongs in `own![…]` or `shell![…]`.
@@ -146,7 +149,16 @@ impl Fix {
         let next = next.into_fix();
         self.parts.extend(next.parts);
         self.avoids_keys |= next.avoids_keys;
+        self.premise = self.premise.or(next.premise);
         self
+    }
+
+    pub(crate) fn assuming(self, premise: Premise) -> Self {
+        Self { premise: Some(premise), ..self }
+    }
+
+    pub(crate) fn premise(&self) -> Option<&Premise> {
+        self.premise.as_ref()
     }
 
     /// Several steps in one line.

@@ -109,7 +109,7 @@ impl<'a> CauseSearch<'a> {
     }
 
     fn causes_of(&self, problem: &Finding) -> Vec<usize> {
-        if let Some(cause) = self.of_stranded(problem) {
+        if let Some(cause) = self.of_missing_copy(problem) {
             return vec![cause];
         }
         if let Some(cause) = self.of_set_up(problem) {
@@ -158,6 +158,9 @@ impl<'a> CauseSearch<'a> {
             },
             (Rule::DrbdCopiesMissing | Rule::DrbdOutdated, Topic::Drbd { name, node, .. }) => {
                 self.of_copy(name, node.as_ref())
+            }
+            (Rule::NoFenceDevice | Rule::TwoWithoutFencing | Rule::DrbdUnmanaged, _) => {
+                self.first_of(Rule::CibDiscarded)
             }
             (Rule::QuorumFragile, _) => self.first_of(Rule::QdeviceNoVote),
             (Rule::SplitCluster, _) => self.of_split(),
@@ -228,15 +231,19 @@ impl<'a> CauseSearch<'a> {
     }
 
     /// The lack of a good copy explains the state of each copy, and that none is promoted.
-    fn of_stranded(&self, problem: &Finding) -> Option<usize> {
-        let volume = self.stranded.iter().find(|volume| match problem.rule {
-            Rule::ResourceStopped => problem.subject.resource() == Some(&volume.clone),
-            Rule::DrbdOutdated | Rule::DrbdNotUpToDate => problem.subject.drbd() == Some(&volume.name),
-            _ => false,
-        })?;
-        self.cluster
-            .counted_findings()
-            .position(|one| one.rule == Rule::DrbdNoGoodCopy && one.subject.drbd() == Some(&volume.name))
+    fn of_missing_copy(&self, problem: &Finding) -> Option<usize> {
+        let name = match problem.rule {
+            Rule::ResourceStopped => {
+                let id = problem.subject.resource()?;
+                let stranded = self.stranded.iter().find(|volume| volume.clone == *id).map(|volume| &volume.name);
+                let agent = self.index.parts(id).iter().find(|part| part.is_drbd());
+                stranded.or_else(|| self.cluster.volume_agents().volume_of(&agent?.id))?
+            }
+            Rule::DrbdOutdated | Rule::DrbdNotUpToDate => problem.subject.drbd()?,
+            _ => return None,
+        };
+        let lacks = self.positions.get(&Rule::DrbdNoGoodCopy)?.values().copied();
+        lacks.filter(|position| self.cluster.findings()[*position].subject.drbd() == Some(name)).min()
     }
 
     /// The finding about the agent that could not bring up a copy. Without a node, any copy counts.

@@ -65,6 +65,7 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
     }
     network::explain(&context, &mut results);
     super::stranded::correct_fixes(&context, &mut results);
+    super::premises::apply(&context, &mut results);
     runs::correct_fixes(&context, &mut results);
     errors::quote(&context, &mut results);
     databases::correct_fixes(&context, &mut results);

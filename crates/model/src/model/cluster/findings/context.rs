@@ -1,10 +1,12 @@
 //! The data that the rules check, and the queries that several rules share.
 
+use core::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::finding::{Finding, FindingKey};
 use super::topic::Topic;
 use crate::model::cluster::reducer::Cluster;
+use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::reports::connection::{Feed, Freshness};
 use crate::model::reports::view::View;
 use crate::model::state::{ClusterState, NodeConnection, NodeRow};
@@ -35,6 +37,8 @@ pub(in crate::model) struct RuleContext<'a> {
     failures_by_id: BTreeMap<&'a str, Vec<&'a Failure>>,
     /// The findings of the previous refresh.
     shown: BTreeSet<&'a FindingKey>,
+    /// A sound cluster never needs it.
+    index: OnceCell<ResourceIndex<'a>>,
 }
 
 impl<'a> RuleContext<'a> {
@@ -51,8 +55,17 @@ impl<'a> RuleContext<'a> {
             }
         }
         let shown = cluster.findings().iter().map(|known| &known.key).collect();
-        let mut context =
-            Self { cluster, state, now, primitives, instances, fence_devices, failures_by_id: BTreeMap::new(), shown };
+        let mut context = Self {
+            cluster,
+            state,
+            now,
+            primitives,
+            instances,
+            fence_devices,
+            failures_by_id: BTreeMap::new(),
+            shown,
+            index: OnceCell::new(),
+        };
         for failure in context.failures() {
             let id = &failure.resource;
             context.failures_by_id.entry(id.as_str()).or_default().push(failure);
@@ -61,6 +74,10 @@ impl<'a> RuleContext<'a> {
             }
         }
         context
+    }
+
+    pub(super) fn index(&self) -> &ResourceIndex<'a> {
+        self.index.get_or_init(|| ResourceIndex::of(self.cluster))
     }
 
     /// The failures of a resource, or of its instances.
@@ -96,7 +113,10 @@ impl<'a> RuleContext<'a> {
     }
 
     /// The name of a node in texts: its cluster node name, else the address that the user gave.
-    pub(super) fn name_of(&self, key: &'a NodeKey) -> &'a str {
+    pub(super) fn name_of<'k>(&self, key: &'k NodeKey) -> &'k str
+    where
+        'a: 'k,
+    {
         self.row(key).map_or(key.as_str(), |row| row.name.as_str())
     }
 

@@ -14,7 +14,7 @@ use crate::model::state::replicas::{ReplicaSet, ReplicaVolume, Resync};
 use crate::model::state::{CopyPair, VerifyResult, VolumeCopy};
 use crate::model::tools::drbd::replication::{ConnectionState, DiskState, PeerVolume, Replication};
 use crate::model::tools::pacemaker::member::NodeState;
-use crate::model::values::fixes::{Fix, Remedy, argv, fix};
+use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix};
 use crate::model::values::ids::NodeName;
 
 /// How long the result of a verify without differences is shown.
@@ -90,6 +90,8 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
     let severity_on = |node: &NodeName| {
         if replica.is_primary(node) { Severity::Critical } else { Severity::Warning }
     };
+    let is_away = || Premise::CopyIsAway(name.clone());
+    let bring_back = || Fix::advice("first bring back a node with an UpToDate copy").assuming(is_away());
     let mut covered = 0_usize;
     let mut unknown_nodes: Vec<&NodeName> = Vec::new();
     for copy in volume.copies.iter().filter(|copy| !copy.client && !copy.is_good()) {
@@ -115,22 +117,13 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
                 (Rule::DrbdDiskless, severity_on(node), ": disk lost or detached", help)
             }
             DiskState::Inconsistent => {
-                let help = if volume.up_to_date() == 0 {
-                    Fix::advice("first bring back a node with an UpToDate copy")
-                } else {
-                    reconnect(replica, node)
-                };
+                let help = if volume.up_to_date() == 0 { bring_back() } else { reconnect(replica, node) };
                 (Rule::DrbdInconsistent, severity_on(node), ", no resync running", help)
             }
             DiskState::Outdated if is_connected && good > 0 => {
                 (Rule::DrbdOutdated, Severity::Warning, "", reconnect(replica, node))
             }
-            DiskState::Outdated if is_connected => (
-                Rule::DrbdOutdated,
-                Severity::Warning,
-                "",
-                Fix::advice("first bring back a node with an UpToDate copy"),
-            ),
+            DiskState::Outdated if is_connected => (Rule::DrbdOutdated, Severity::Warning, "", bring_back()),
             DiskState::Outdated => {
                 let help =
                     fix!["reconnect the nodes: the resync starts by itself; state: ", argv!["drbdadm", "status", name]];
@@ -155,7 +148,8 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let title = format!("DRBD {id}: no UpToDate copy known (0 of {wanted})");
         let help =
             fix!["first start the node with the newest data; then on each node: ", argv!["drbdadm", "status", name]];
-        let finding = critical(Rule::DrbdNoGoodCopy, &id, title).meaning("No copy is safe to use").help(help);
+        let finding =
+            critical(Rule::DrbdNoGoodCopy, &id, title).meaning("No copy is safe to use").help(help.assuming(is_away()));
         // A node that is only cut off answers within a moment.
         let is_asked = volume.copies.iter().any(|copy| context.cluster.is_unanswered(&copy.node, Feed::Drbd));
         results.push(raise_after(finding, u64::from(is_asked)));

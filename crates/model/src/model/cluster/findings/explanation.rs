@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use super::involved::InvolvedThings;
 use super::last_change::changes_behind;
 use super::outline::is_same_failure;
+use super::owners::owners_in;
 use super::{Finding, FindingGroup, GroupRelation, Quote, Rule, Severity};
 use crate::model::cluster::equipment::TroubleComparison;
 use crate::model::cluster::reducer::Cluster;
@@ -29,6 +30,8 @@ states! {
         Cause = "cause",
         /// What began it, by the nodes' records.
         FirstFailure = "first-failure",
+        /// The resource whose address or mount point a quoted line names.
+        Owner = "owner",
         /// A finding that can cause such a trouble.
         Suspect = "suspect",
         /// How a node in trouble differs from its peer.
@@ -53,7 +56,7 @@ impl EntryKind {
     fn most_at_top(self) -> usize {
         match self {
             Self::Cause | Self::FirstFailure | Self::LastChange | Self::Finding => 1,
-            Self::Suspect | Self::Difference | Self::ChangedFile | Self::Logged => 2,
+            Self::Owner | Self::Suspect | Self::Difference | Self::ChangedFile | Self::Logged => 2,
             Self::Consequence | Self::Background => 0,
         }
     }
@@ -269,6 +272,9 @@ impl<'a> OpenIncident<'a> {
             });
         }
         entries.extend(self.related_findings());
+        let quotes = entries.iter().flat_map(|entry| entry.quotes.iter().chain(&entry.further_quotes));
+        let owners = owners_in(cluster, self.index, quotes, cause.subject.resource());
+        entries.extend(owners.into_iter().map(|line| ExplanationEntry::new(EntryKind::Owner, line)));
         let has_differing_files = self.add_comparisons(&mut entries);
         let changes = changes_behind(cluster, self.index, &self.problems, self.things.has_fencing, self.now);
         let without_failure = cluster.open_incident(self.now).filter(|incident| incident.first_failures().is_empty());

@@ -35,7 +35,7 @@ pub(super) fn with_failures(
         finding = finding.evidence(source, time_of(context, other), text);
     }
 
-    if let Some(outlook) = context.cluster.outlook(first, context.now) {
+    if let Some(outlook) = context.cluster.outlook(context.index(), first, context.now) {
         finding = finding.further_meaning(&outlook.text).steps(outlook.fix);
     }
     if let Some(umbrella) = context.cluster.umbrella_of(first) {

@@ -92,6 +92,19 @@ impl FindingOutline {
     }
 }
 
+impl Cluster {
+    /// The worst trouble while the nodes still report. That data is missing is no news then.
+    pub fn worst_so_far(&self) -> Option<&FindingGroup> {
+        self.outline().groups.iter().find(|group| {
+            let lead = &self.findings()[group.lead];
+            group.severity > Severity::Info
+                && !lead.is_ignored
+                && !lead.rule.is_missing_data()
+                && lead.rule != Rule::Blind
+        })
+    }
+}
+
 impl FindingGroup {
     fn new(cluster: &Cluster, lead: usize, members: Vec<usize>) -> Self {
         let finding = &cluster.findings()[lead];

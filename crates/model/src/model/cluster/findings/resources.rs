@@ -14,7 +14,6 @@ use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::cluster::obstacles::StartObstacle;
-use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::tools::pacemaker::member::NodeState;
 use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
 use crate::model::tools::pacemaker::restrictions::{Restriction, RestrictionOrigin};
@@ -239,10 +238,8 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         return Vec::new();
     }
     let items = context.status().into_iter().flat_map(|status| &status.resources);
-    let is_all_up = context.primitives().all(|part| has_started(part) || !should_run(part));
-    let index = if is_all_up { ResourceIndex::default() } else { ResourceIndex::of(context.cluster) };
     let stopped: Vec<RuleOutcome> =
-        items.filter_map(|item| item_stopped(context, &index, item).or_else(|| stop_hangs(context, item))).collect();
+        items.filter_map(|item| item_stopped(context, item).or_else(|| stop_hangs(context, item))).collect();
     // One finding if no node can run resources.
     let nowhere = !context.state.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
@@ -258,7 +255,7 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     stopped
 }
 
-fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Item) -> Option<RuleOutcome> {
+fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleOutcome> {
     let finding = match item {
         _ if let Some(id) = context.cluster.left_stopped(item) => left_stopped(context, item.id(), id),
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
@@ -267,7 +264,7 @@ fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Ite
             return None;
         }
         Item::Primitive(primitive) => (should_run(primitive) && is_down(context, primitive))
-            .then(|| down_finding(context, index, &primitive.id, primitive))?,
+            .then(|| down_finding(context, &primitive.id, primitive))?,
         Item::Group(group) if is_set(group.disabled) => return None,
         Item::Group(group) => {
             // Later members wait for the first stopped one. If that one failed, its failure is the finding.
@@ -275,7 +272,7 @@ fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Ite
             if !is_down(context, member) {
                 return None;
             }
-            down_finding(context, index, &group.id, member)
+            down_finding(context, &group.id, member)
         }
         Item::Clone(clone) => return clone_stopped(context, item, clone),
         Item::Bundle(bundle) => bundle_stopped(context, item, bundle)?,
@@ -318,12 +315,7 @@ fn left_stopped(context: &RuleContext<'_>, service: &ResourceId, stopped: &Resou
 }
 
 /// A service that is down, with the state of its first stopped resource.
-fn down_finding(
-    context: &RuleContext<'_>,
-    index: &ResourceIndex<'_>,
-    service: &ResourceId,
-    primitive: &Primitive,
-) -> Finding {
+fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Finding {
     let id = &primitive.id;
     let part = if service == id { String::new() } else { format!("{id} ") };
     let starting = primitive.role == Role::Starting || primitive.pending.as_deref() == Some("Starting");
@@ -337,7 +329,7 @@ fn down_finding(
             Finding::of_down(Rule::ResourceDown, service, DownState::Stopped, "nothing starts without a fence device");
         return context.with_status_evidence(finding.help(Fix::advice(ADD_FENCE_DEVICE)), state);
     }
-    let cause = match waits_for(context, index, service).filter(|_| !starting) {
+    let cause = match waits_for(context, context.index(), service).filter(|_| !starting) {
         Some(first) => format!("waits for {first}"),
         None => format!("{part}{state}"),
     };

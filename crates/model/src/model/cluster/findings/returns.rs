@@ -6,7 +6,6 @@ use super::RuleOutcome;
 use super::context::RuleContext;
 use super::rules::Rule;
 use super::topic::Topic;
-use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::cluster::returns::ReturnHarm;
 use crate::model::tools::pacemaker::member::NodeState;
 use crate::model::tools::pacemaker::resource::Item;
@@ -55,7 +54,7 @@ pub(super) fn offer_ways_back(context: &RuleContext<'_>, results: &mut [RuleOutc
         return;
     }
 
-    let index = ResourceIndex::of(context.cluster);
+    let index = context.index();
     let mut of_service: BTreeMap<&ResourceId, BTreeSet<usize>> = BTreeMap::new();
     let mut of_standby: BTreeMap<NodeName, usize> = BTreeMap::new();
     for (position, result) in results.iter().enumerate() {
@@ -68,7 +67,7 @@ pub(super) fn offer_ways_back(context: &RuleContext<'_>, results: &mut [RuleOutc
         }
     }
     for service in down {
-        let Some(way) = context.cluster.way_back(&index, service, context.now) else { continue };
+        let Some(way) = context.cluster.way_back(index, service, context.now) else { continue };
         for position in of_service.get(service.id()).into_iter().flatten().chain(of_standby.get(&way.node)) {
             if let RuleOutcome::Found(problem, _) = &mut results[*position]
                 && !problem.steps.iter().any(|step| way.is_in(step))

@@ -219,7 +219,16 @@ impl Rule {
 
     /// Whether the fix of the finding that it follows from ends it too.
     pub fn ends_with_cause(self) -> bool {
-        self.is_stop() || matches!(self, Self::FailCount | Self::FailCountReached | Self::NoFailover)
+        self.is_stop()
+            || matches!(
+                self,
+                Self::FailCount
+                    | Self::FailCountReached
+                    | Self::NoFailover
+                    | Self::NoFenceDevice
+                    | Self::TwoWithoutFencing
+                    | Self::DrbdUnmanaged
+            )
     }
 
     /// Whether the tables of a node contradict the cluster status.

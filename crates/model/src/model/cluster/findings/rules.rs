@@ -7,9 +7,9 @@ use super::rule::{
     CanCause, Counts, Delay, Harms, LoggedBy, Needs, NodeIs, OpensIncident, RuleCheck, RuleKind, RuleRow, RunCause,
 };
 use super::{
-    config, databases, devices, errors, failover, feeds, fencing, first_failure, hosts, inspection, instances, links,
-    machines, network, nodes, operations, placement, programs, quorum, readiness, replication, resources, runs, sbd,
-    survival, tables, tickets, values,
+    config, databases, devices, discarded_cib, errors, failover, feeds, fencing, first_failure, hosts, inspection,
+    instances, links, machines, network, nodes, operations, placement, programs, quorum, readiness, replication,
+    resources, runs, sbd, survival, tables, tickets, values,
 };
 use crate::model::values::claim::ClaimCondition;
 
@@ -55,6 +55,7 @@ rules! {
     ClusterDown          "cluster-down"           -        0     NoStack  -     -        -       Stack    Always -        Always   -         Own(feeds::no_status);
     WithoutPacemaker     "without-pacemaker"      -        0     NoStack  -     -        -       Stack    -      -        -        -         With(Rule::ClusterDown);
     Blind                "blind"                  -        case  -        -     -        -       -        Always -        -        -         With(Rule::ClusterDown);
+    CibDiscarded         "cib-discarded"          Status   0     -        -     -        -       -        -      Services -        -         Own(discarded_cib::check);
     NotReset             "not-reset"              Status   case  -        -     -        -       -        -      -        -        -         Own(devices::not_reset);
     FenceRefuted         "fence-refuted"          Status   0     Standing -     -        -       -        -      -        -        Fencing   Own(devices::stored);
     LinkOnLoopback       "link-on-loopback"       Links    0     -        -     -        -       -        -      -        -        NoJoin    Own(links::on_loopback);

@@ -59,6 +59,13 @@ impl LocationIndex {
         Ok(given.contains(&Score::Infinity) || finite.sum::<i64>() >= 0)
     }
 
+    /// Whether a rule decides about a resource. Only that can ask for the attributes of a node.
+    pub(crate) fn has_rules(&self, resource: CibElement<'_>) -> bool {
+        let uses = resource.outwards().filter_map(|outer| self.0.get(&ResourceId::new(outer.id()))).flatten();
+        let mut constraints = uses.filter_map(|usage| resource.section("constraints")?.find(&usage.constraint));
+        constraints.any(|constraint| constraint.tree().any(|part| part.name() == "rule"))
+    }
+
     pub(crate) fn scores(
         &self,
         resource: CibElement<'_>,

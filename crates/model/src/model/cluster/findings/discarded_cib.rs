@@ -1,0 +1,52 @@
+//! A Pacemaker that has found no usable CIB at its start, and runs with an empty one.
+
+use super::context::RuleContext;
+use super::rules::Rule;
+use super::topic::Topic;
+use super::{RuleOutcome, critical, raise};
+use crate::model::reports::errors::NodeError;
+use crate::model::values::fixes::{Fix, argv, fix};
+
+/// A new cluster logs this too, but it has no file to set aside.
+const EMPTY: &str = "Continuing with an empty configuration";
+
+/// Follows "Archiving", and since Pacemaker 3.0 "Archived".
+const SET_ASIDE: &str = " unusable file /var/lib/pacemaker/cib/cib.xml as ";
+
+pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    // A node that has lost its own CIB gets that of its peer.
+    if context.status().is_none_or(|status| !status.resources.is_empty()) {
+        return Vec::new();
+    }
+    let errors = context.cluster.logged_errors(context.now);
+    let mut empty_starts = errors.iter().filter(|error| error.logged.text.contains(EMPTY));
+    let found = empty_starts.find_map(|start| {
+        let mut own = errors.iter().filter(|error| error.node == start.node);
+        own.find_map(|error| Some((start, error, saved_path(error)?)))
+    });
+    let Some((start, set_aside, path)) = found else { return Vec::new() };
+
+    let node = start.node;
+    let restore = argv!["cibadmin", "--replace", "--scope", "configuration", "--xml-file", path];
+    let mut finding =
+        critical(Rule::CibDiscarded, Topic::Cluster, "Pacemaker has discarded its configuration: no service is left")
+            .since(start.last)
+            .meaning("It found no saved CIB usable at its start, and has kept the last one under another name")
+            .help(fix![
+                "check the file that it has kept: ",
+                Fix::at_prompt(node, argv!["crm_verify", "--xml-file", path])
+            ])
+            .help(fix![
+                "if that is your latest configuration, this starts its services: ",
+                Fix::at_prompt(node, restore)
+            ]);
+    for error in [set_aside, start] {
+        finding.add_quotes(error.key, error.last, [error.logged.line()]);
+    }
+    vec![raise(finding)]
+}
+
+fn saved_path<'a>(error: &NodeError<'a>) -> Option<&'a str> {
+    let (_, rest) = error.logged.text.split_once(SET_ASIDE)?;
+    rest.split(' ').next().filter(|path| path.starts_with("/var/lib/pacemaker/cib/cib.auto."))
+}
