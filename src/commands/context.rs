@@ -20,6 +20,7 @@ use crate::runtime::fleet::Fleet;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::history::PastCluster;
 use crate::runtime::node_task::MonitoredNode;
+use crate::runtime::progress_line::ProgressLine;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
@@ -29,7 +30,7 @@ use crate::runtime::{Clock, Environment, appearance_for, base_folder, clock, hom
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
 use crate::session::ClusterKind;
-use crate::session::{CheckScope, Session};
+use crate::session::Session;
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{Borrowing, SimulatedCluster, Transport};
@@ -349,20 +350,9 @@ impl Context {
         self.open_session(args, changes, ReadMode::Watch).await
     }
 
-    /// Such a session for one answer: it does not follow the changes of the cluster.
+    /// Such a session for one answer: it does not follow the changes of the cluster. A terminal shows its progress.
     pub(super) async fn single_reading(&self, args: &QueryArgs) -> Result<HeadlessSession, UserError> {
         self.open_session(args, false, ReadMode::Once).await
-    }
-
-    /// Reads the open incident, if there is one. Meanwhile a terminal shows the headline.
-    pub(super) async fn read_open_incident(&self, session: &mut HeadlessSession, scope: CheckScope) {
-        let (cluster, mut progress) = (session.inner.live(), self.progress_lines());
-        if cluster.newest_trouble().is_some() && progress.width().is_some() {
-            let headline = crate::model::cluster::headline::headline(cluster, session.inner.now());
-            progress.status(&format!("reading the history {} {}: {headline}", self.ellipsis(), cluster.verdict()));
-        }
-        session.read_open_incident(scope).await;
-        progress.refresh(&[]);
     }
 
     async fn open_session(
@@ -386,18 +376,16 @@ impl Context {
         session.limit_queries(args.wait.given());
         let mut session = HeadlessSession::start_with(session, selection.nodes, clock, state, mode);
         session.hurry();
+        let progress = ProgressLine::new(self.progress_lines(), self.ellipsis()).filter(|_| mode == ReadMode::Once);
+        let is_watched = progress.is_some();
+        session.show_progress(progress);
         match mode {
             ReadMode::Once => session.gather_and_read_ahead(args.wait.duration()).await,
             ReadMode::Watch => session.gather(args.wait.duration()).await,
         }
         // A script has its limit, and an action must not wait for a node that it may have to fence.
-        let mut progress = self.progress_lines();
-        if mode == ReadMode::Once && !args.wait.is_given && progress.width().is_some() {
-            let show = |nodes: &[&str]| {
-                progress.status(&format!("waiting for the data of {} {}", nodes.join(", "), self.ellipsis()));
-            };
-            session.await_slow_nodes(show).await;
-            progress.refresh(&[]);
+        if is_watched && !args.wait.is_given {
+            session.await_slow_nodes().await;
         }
         Ok(session)
     }

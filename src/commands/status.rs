@@ -37,7 +37,7 @@ pub(super) async fn status(
         session.check(CheckScope::Failover).await;
     }
     if !args.json && !line && selection.part.is_none() {
-        context.read_open_incident(&mut session, CheckScope::Failover).await;
+        session.read_open_incident(CheckScope::Failover).await;
     }
     let (inner, cluster) = (&session.inner, session.inner.live());
     let title = inner.title().map(Text::as_str);

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use super::output::prose_width;
+use super::output::{prose_width, terminal_size};
 use super::send;
 use super::{Context, print_json_error, require_status};
 use crate::cli::query::QueryArgs;
@@ -33,10 +33,11 @@ pub(super) async fn why(
     outcome
 }
 
-async fn read_trouble(session: &mut HeadlessSession, context: &Context) {
+async fn read_trouble(session: &mut HeadlessSession) {
     session.settle().await;
     session.check(CheckScope::Equipment).await;
-    context.read_open_incident(session, CheckScope::Equipment).await;
+    session.read_open_incident(CheckScope::Equipment).await;
+    session.show_progress(None);
 }
 
 async fn print_diffs(session: &mut HeadlessSession, context: &Context) -> Result<ExitCode, UserError> {
@@ -44,7 +45,7 @@ async fn print_diffs(session: &mut HeadlessSession, context: &Context) -> Result
         require_status(session)?;
     }
     session.inner.want_file_texts();
-    read_trouble(session, context).await;
+    read_trouble(session).await;
     send(&context.render(report::file_diff_lines(session.inner.live(), session.inner.now())))?;
     Ok(ExitCode::SUCCESS)
 }
@@ -82,9 +83,10 @@ async fn print_explanation(
         Ok(scope) => scope,
         Err(error) => {
             if !args.json && session.inner.live().has_finding(Rule::ClusterDown) {
-                read_trouble(session, context).await;
+                read_trouble(session).await;
                 send(&context.render(report::open_incident_lines(&session.inner, None, prose_width())))?;
             }
+            session.show_progress(None);
             let scope = name.map(ResourceId::new).map_or_default(ExplanationScope::Resource);
             print_json_error(args, &error, |failed| report::why_json(&session.inner, &scope, Some(failed)));
             return Err(error);
@@ -94,7 +96,7 @@ async fn print_explanation(
     session.inner.ask_databases();
     let checks = full_scope(session);
     session.check(checks).await;
-    context.read_open_incident(session, checks).await;
+    session.read_open_incident(checks).await;
     session.catch_up().await;
     if let ExplanationScope::Resource(resource) = &scope {
         let effects = session.inner.explain(resource);
@@ -105,10 +107,11 @@ async fn print_explanation(
     while session.inner.explanation().is_some_and(|explanation| !explanation.is_over())
         && session.step().await == StepResult::Handled
     {}
+    session.show_progress(None);
     let text = if args.json {
         report::why_json(&session.inner, &scope, None).into()
     } else {
-        context.render(report::incident_lines(&session.inner, prose_width()))
+        context.render(report::incident_lines(&session.inner, prose_width(), terminal_size().map(|size| size.rows)))
     };
     send(&text)?;
     let lacks_scores = |explanation: &Explanation| explanation.answer.as_ref().is_none_or(|why| why.missing.is_some());

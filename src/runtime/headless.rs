@@ -16,6 +16,7 @@ use super::node_command::QueryPriority;
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
 use super::once;
+use super::progress_line::{Awaited, ProgressLine};
 use super::reader::ReadMode;
 use super::state::StateDir;
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
@@ -71,6 +72,8 @@ pub(crate) struct HeadlessSession<A = Box<Session>> {
     quit: bool,
     /// `None`: ssh asks for no login.
     prompts: Option<Prompts>,
+    progress: Option<ProgressLine>,
+    awaited: Awaited,
 }
 
 /// The prompts for the login to a node that is back.
@@ -144,12 +147,40 @@ impl<A: Recipient> HeadlessSession<A> {
         let (pool, _, events) = NodePool::start_with(nodes, clock, mode);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-        Self { inner, pool, events, clock, state, interrupts: None, tick, quit: false, prompts: None }
+        Self {
+            inner,
+            pool,
+            events,
+            clock,
+            state,
+            interrupts: None,
+            tick,
+            quit: false,
+            prompts: None,
+            progress: None,
+            awaited: Awaited::Checks,
+        }
     }
 
     /// A person waits for the first answer, so its queries have the normal priority. That ends with [`Self::give_way`].
     pub(crate) fn hurry(&mut self) {
         self.pool.priority = QueryPriority::Awaited;
+    }
+
+    /// Keeps this line up to date, until it is replaced or the session stops. Nothing else may be printed meanwhile.
+    pub(crate) fn show_progress(&mut self, line: Option<ProgressLine>) {
+        self.progress = line;
+    }
+
+    fn await_next(&mut self, awaited: Awaited) {
+        self.awaited = awaited;
+        self.update_progress();
+    }
+
+    fn update_progress(&mut self) {
+        if let Some(line) = &mut self.progress {
+            line.update(&self.awaited, self.inner.session().live());
+        }
     }
 
     /// From now on the queries repeat by themselves, and wait while the cluster works.
@@ -163,6 +194,7 @@ impl<A: Recipient> HeadlessSession<A> {
         if let Ok(Some(past)) = timeout(STATE_READ_TIMEOUT, self.state.load_past()).await {
             self.send(past);
             for warning in timeout(STATE_READ_TIMEOUT, self.state.warnings()).await.unwrap_or_default() {
+                self.progress.iter_mut().for_each(ProgressLine::erase);
                 print_notice(&format!("hatui: {warning}"));
             }
         }
@@ -183,8 +215,8 @@ impl<A: Recipient> HeadlessSession<A> {
         self.gather(end - instant()).await;
     }
 
-    /// Waits for the nodes whose data is incomplete, as long as they answer. `show` gets their names.
-    pub(crate) async fn await_slow_nodes(&mut self, mut show: impl FnMut(&[&str])) {
+    /// Waits for the nodes whose data is incomplete, as long as they answer.
+    pub(crate) async fn await_slow_nodes(&mut self) {
         let end = instant() + SLOW_NODE_TIMEOUT;
         while instant() < end {
             let session = self.inner.session();
@@ -194,25 +226,28 @@ impl<A: Recipient> HeadlessSession<A> {
             };
             let nodes: Vec<&str> = session.live().incomplete_nodes().into_iter().filter(answers).collect();
             if nodes.is_empty() {
-                return;
+                break;
             }
-            show(&nodes);
+            self.await_next(Awaited::Nodes(nodes.join(", ")));
             self.pool.read_again();
             self.wait_for_data(REREAD_WAITING).await;
         }
+        self.await_next(Awaited::Checks);
     }
 
     async fn wait_for_data(&mut self, wait: Duration) {
-        let Self { inner, pool, events, clock, state, .. } = self;
         let end = instant() + wait;
+        self.inner.session_mut().require_complete_data();
         loop {
-            let slice = REREAD_WAITING.min(end - instant());
-            once::gather_data(inner, events, *clock, slice, |effect| carry_out(effect, pool, state).ok().flatten())
-                .await;
-            if once::is_complete(inner.session()) || instant() >= end {
+            let reread_at = end.min(instant() + REREAD_WAITING);
+            while !once::is_complete(self.inner.session()) {
+                let Ok(Some(event)) = timeout_at(reread_at, self.events.recv()).await else { break };
+                self.send(event);
+            }
+            if once::is_complete(self.inner.session()) || instant() >= end {
                 break;
             }
-            pool.read_again();
+            self.pool.read_again();
         }
         self.send(ClusterEvent::Tick);
     }
@@ -271,6 +306,7 @@ impl<A: Recipient> HeadlessSession<A> {
         let (period, limit) = (Period::days_before(session.now(), 1), session.query_limit().unwrap_or(usual));
         let effects = self.inner.session_mut().check(scope);
         self.perform(effects);
+        self.await_next(Awaited::History);
         let mut reading = pin!(timeout(limit, read_history(&nodes, period, self.clock, limit, None, |_| ())));
         let history = loop {
             tokio::select! {
@@ -282,6 +318,7 @@ impl<A: Recipient> HeadlessSession<A> {
             Ok(result) => result.map_err(|error| error.in_one_line()),
             Err(_) => Err(format!("no answer within {} s; see `hatui history`", limit.as_secs())),
         };
+        self.await_next(Awaited::Checks);
         // A node without watchers has sent nothing meanwhile.
         self.pool.read_again();
         self.wait_for_data(REREAD_WAITING).await;
@@ -384,6 +421,7 @@ impl<A: Recipient> HeadlessSession<A> {
     pub(crate) fn send(&mut self, event: ClusterEvent) {
         let effects = self.inner.receive(event, self.clock.now());
         self.perform(effects);
+        self.update_progress();
     }
 
     /// Performs effects of the session.
@@ -404,6 +442,7 @@ impl<A: Recipient> HeadlessSession<A> {
 
     /// Closes the connections.
     pub(crate) async fn stop(self) {
+        drop(self.progress);
         self.pool.close(self.events).await;
         self.state.finish().await;
     }
@@ -504,8 +543,26 @@ mod tests {
         session.events = once::tests::delayed(session.events, feeds, Duration::from_secs(delay));
         let began = instant();
         session.gather(Duration::from_secs(10)).await;
-        session.await_slow_nodes(|nodes| assert_eq!(nodes, ["ha-node-2"])).await;
+        assert_eq!(session.inner.live().incomplete_nodes(), ["ha-node-2"]);
+        session.await_slow_nodes().await;
         ((instant() - began).as_secs(), once::is_complete(session.inner.session()))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn progress_line_has_a_trouble_before_any_check_and_never_a_yes() {
+        let line = |session: &HeadlessSession| {
+            crate::runtime::progress_line::text(&Awaited::Checks, session.inner.live(), "…")
+        };
+        let mut sound = started("two-nodes", ["ha-node-1", "ha-node-2"], None);
+        while !once::is_complete(sound.inner.session()) {
+            let event = sound.events.recv().await.unwrap();
+            sound.send(event);
+            assert_eq!(line(&sound), None);
+        }
+        let broken = gathered_from("split-brain", ["ha-node-1", "ha-node-2"], None).await;
+        assert!(
+            line(&broken).is_some_and(|line| line.starts_with("checking … CRITICAL: ") && line.contains("split brain"))
+        );
     }
 
     #[tokio::test(start_paused = true)]

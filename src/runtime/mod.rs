@@ -41,6 +41,7 @@ mod numbered;
 pub mod once;
 pub(crate) mod outbox;
 pub(crate) mod output_queue;
+pub(crate) mod progress_line;
 pub(crate) mod prompt;
 pub(crate) mod provision;
 pub(crate) mod reader;

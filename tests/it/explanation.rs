@@ -58,7 +58,7 @@ fn top(session: &Session) -> String {
 
 fn page_of(session: &mut Session, scope: ExplanationScope) -> String {
     session.app.session.explain_scope(scope);
-    joined(&incident_lines(&session.app.session, WIDTH))
+    joined(&incident_lines(&session.app.session, WIDTH, None))
 }
 
 #[tokio::test(start_paused = true)]
@@ -181,4 +181,17 @@ async fn ban_from_a_node_without_a_copy_explains_no_fault_of_drbd() {
             assert!(!top(session).contains("files-not-on-ha-node-3"), "{}", top(session));
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn why_repeats_cause_and_fix_only_if_it_scrolls() {
+    let session = &mut pair().await;
+    ban(session, "not-on-2", "ha-node-2").await;
+    ban(session, "not-on-1", "ha-node-1").await;
+    let whole = page_of(session, ExplanationScope::Cluster);
+    let on = |rows: usize| joined(&incident_lines(&session.app.session, WIDTH, Some(rows)));
+    assert_eq!(on(whole.lines().count() + 2), whole);
+    let scrolled = on(whole.lines().count());
+    let end = scrolled.strip_prefix(&whole).unwrap().trim_start();
+    assert!(end.starts_with("cause: web is banned") && end.contains("constraint remove"), "{scrolled}");
 }

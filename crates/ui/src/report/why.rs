@@ -9,7 +9,7 @@ use crate::forecast::why::answer::{NodeAnswer, PlacementStatus};
 use crate::forecast::why::cause::{ChainLink, Reason};
 use crate::model::cluster::findings::explanation::{ExplanationScope, IncidentExplanation};
 use crate::model::{Cluster, Finding, NodeName, Rule};
-use crate::pages::explanation::{put_all, rendered};
+use crate::pages::explanation::{put_all, put_summary, rendered};
 use crate::pages::why::{errors_about, lack_of};
 use crate::session::Session;
 use crate::text::{CommandLayout, Line, PageBuilder, Tone};
@@ -125,9 +125,21 @@ pub fn why_lines(session: &Session, width: usize, layout: CommandLayout) -> Vec<
         .lines
 }
 
-/// The page for a node or for the cluster.
-pub fn incident_lines(session: &Session, width: usize) -> Vec<Line> {
-    crate::pages::why::page(session, &crate::pages::context(session), width, CommandLayout::Whole).lines
+/// The whole page. If its beginning scrolls off a terminal of `rows`, the first cause and its fix are repeated at its end.
+pub fn incident_lines(session: &Session, width: usize, rows: Option<usize>) -> Vec<Line> {
+    let context = crate::pages::context(session);
+    let mut lines = crate::pages::why::page(session, &context, width, CommandLayout::Whole).lines;
+    // A command stays on one line, which the terminal wraps. The prompt takes the last row.
+    let height: usize = lines.iter().map(|line| line.columns().div_ceil(width.max(1)).max(1)).sum();
+    if rows.is_some_and(|rows| height >= rows)
+        && let Some(first) = session.live().explanations(&session.explanation_scope(), session.now()).first()
+    {
+        let mut end = PageBuilder::with_layout(width, CommandLayout::Whole);
+        put_summary(&context, first, &mut end);
+        lines.push(Line::default());
+        lines.extend(end.into_lines());
+    }
+    lines
 }
 
 /// The explanations of all open incidents below a heading; empty if there is none.

@@ -149,7 +149,7 @@ impl Session {
         (self.queries.why, self.context.wanted.why_scope) = (None, scope);
     }
 
-    pub(crate) fn explanation_scope(&self) -> ExplanationScope {
+    pub fn explanation_scope(&self) -> ExplanationScope {
         match self.explanation() {
             Some(explanation) => ExplanationScope::Resource(explanation.resource.clone()),
             None => self.context.wanted.why_scope.clone(),
