@@ -10,7 +10,15 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from large_cib import FEATURE_SET, FENCE_DEVICE, NOT_RUNNING, SERVICE, add_result, add_set, host_list
+from large_cib import (
+    FEATURE_SET,
+    FENCE_DEVICE,
+    NOT_RUNNING,
+    SERVICE,
+    add_result,
+    add_set,
+    host_list,
+)
 
 DRBD = {"class": "ocf", "provider": "linbit", "type": "drbd"}
 FILESYSTEM = {"class": "ocf", "provider": "heartbeat", "type": "Filesystem"}
@@ -58,7 +66,9 @@ class Cluster:
         self.trouble = trouble
         self.parts: list[Part] = []
         self.resources, self.constraints = Element("resources"), Element("constraints")
-        self.add_part(self.resources, Part("fence", FENCE_DEVICE, {1: "start"}, {"pcmk_host_list": host_list(len(self.nodes))}))
+        self.add_part(
+            self.resources, Part("fence", FENCE_DEVICE, {1: "start"}, {"pcmk_host_list": host_list(len(self.nodes))})
+        )
         kinds = draw.choices(list(Kind), k=4)
         self.description = f"{len(self.nodes)} nodes; {', '.join(sorted(kinds))}"
         for number in range(services):
@@ -73,7 +83,15 @@ class Cluster:
         if part.agent == DRBD:
             operations = SubElement(primitive, "operations")
             for role, interval in (("Promoted", "29s"), ("Unpromoted", "31s")):
-                SubElement(operations, "op", id=f"{part.id}-{role}", name="monitor", role=role, interval=interval, timeout="100s")
+                SubElement(
+                    operations,
+                    "op",
+                    id=f"{part.id}-{role}",
+                    name="monitor",
+                    role=role,
+                    interval=interval,
+                    timeout="100s",
+                )
 
     def add_service(self, name: str, kind: Kind, number: int) -> None:
         home = self.nodes[number // 4 % len(self.nodes)]
@@ -86,7 +104,10 @@ class Cluster:
                 for member in range(3):
                     self.add_part(group, Part(f"{name}-{member}", SERVICE, here, is_first=member == 2))
             case Kind.CLONE:
-                self.add_part(SubElement(self.resources, "clone", id=name), Part(f"{name}-copy", SERVICE, everywhere, is_first=True))
+                self.add_part(
+                    SubElement(self.resources, "clone", id=name),
+                    Part(f"{name}-copy", SERVICE, everywhere, is_first=True),
+                )
             case Kind.CHAIN:
                 self.add_part(self.resources, Part(f"{name}-base", SERVICE, here))
                 self.add_part(self.resources, Part(name, SERVICE, here, is_first=True))
@@ -96,26 +117,53 @@ class Cluster:
                 options = SubElement(clone, "meta_attributes", id=f"{name}-options")
                 for option in ("promotable", "notify"):
                     SubElement(options, "nvpair", id=f"{name}-{option}", name=option, value="true")
-                self.add_part(clone, Part(f"{name}-drbd", DRBD, everywhere | {home: "promote"}, {"drbd_resource": name}))
+                self.add_part(
+                    clone, Part(f"{name}-drbd", DRBD, everywhere | {home: "promote"}, {"drbd_resource": name})
+                )
                 mount = {"device": f"/dev/drbd{number}", "directory": f"/srv/{name}", "fstype": "ext4"}
                 self.add_part(self.resources, Part(name, FILESYSTEM, here, mount, is_first=True))
-                self.tie(name, f"{name}-clone", {"first-action": "promote", "then-action": "start"}, {"with-rsc-role": "Promoted"})
+                self.tie(
+                    name,
+                    f"{name}-clone",
+                    {"first-action": "promote", "then-action": "start"},
+                    {"with-rsc-role": "Promoted"},
+                )
         for node in self.nodes if self.trouble == Trouble.BANNED else []:
-            SubElement(self.constraints, "rsc_location", id=f"cli-ban-{name}-on-node-{node}", rsc=name, node=f"node-{node}", score="-INFINITY")
+            SubElement(
+                self.constraints,
+                "rsc_location",
+                id=f"cli-ban-{name}-on-node-{node}",
+                rsc=name,
+                node=f"node-{node}",
+                score="-INFINITY",
+            )
 
     def tie(self, name: str, base: str, order: dict[str, str], colocation: dict[str, str]) -> None:
         SubElement(self.constraints, "rsc_order", order, id=f"{name}-after", first=base, then=name)
-        SubElement(self.constraints, "rsc_colocation", colocation | {"with-rsc": base}, id=f"{name}-with", rsc=name, score="INFINITY")
+        SubElement(
+            self.constraints,
+            "rsc_colocation",
+            colocation | {"with-rsc": base},
+            id=f"{name}-with",
+            rsc=name,
+            score="INFINITY",
+        )
 
     def add_node_state(self, status: Element, node: int) -> None:
         is_lost = self.trouble == Trouble.UNCLEAN and node == self.nodes[-1]
-        presence = {"in_ccm": "false", "crmd": "offline", "join": "down"} if is_lost else {"in_ccm": "true", "crmd": "online", "join": "member"}
+        presence = (
+            {"in_ccm": "false", "crmd": "offline", "join": "down"}
+            if is_lost
+            else {"in_ccm": "true", "crmd": "online", "join": "member"}
+        )
         state = SubElement(status, "node_state", presence, expected="member", id=str(node), uname=f"node-{node}")
         attributes = {"standby": "on"} if self.trouble == Trouble.STANDBY else {}
         histories = Element("lrm_resources")
         for part in self.parts:
             attributes |= self.add_history(SubElement(histories, "lrm_resource", part.agent, id=part.id), part, node)
-        values = SubElement(SubElement(state, "transient_attributes", id=str(node)), "instance_attributes", id=f"status-{node}")
+        values = SubElement(
+            SubElement(state, "transient_attributes", id=str(node)), "instance_attributes", id=f"status-{node}"
+        )
         for number, (name, value) in enumerate(attributes.items()):
             SubElement(values, "nvpair", id=f"status-{node}-{number}", name=name, value=value)
         SubElement(state, "lrm", id=str(node)).append(histories)
@@ -124,11 +172,17 @@ class Cluster:
         """Returns the attributes that the part has set on the node."""
         parameters = "".join(f' {name}="{value}"' for name, value in sorted(part.parameters.items()))
         attributes = {f"master-{part.id}": "10000"} if part.agent == DRBD else {}
-        has_failed = part.is_first and (self.trouble == Trouble.FAILED or (self.trouble == Trouble.RECOVERED and node in part.tasks))
+        has_failed = part.is_first and (
+            self.trouble == Trouble.FAILED or (self.trouble == Trouble.RECOVERED and node in part.tasks)
+        )
         if has_failed:
             add_result(history, "start", parameters=parameters)
             key = history[0].attrib["transition-key"]
-            history[0].attrib |= {"id": f"{part.id}_last_failure_0", "rc-code": str(GENERIC_ERROR), "transition-magic": f"0:{GENERIC_ERROR};{key}"}
+            history[0].attrib |= {
+                "id": f"{part.id}_last_failure_0",
+                "rc-code": str(GENERIC_ERROR),
+                "transition-magic": f"0:{GENERIC_ERROR};{key}",
+            }
             count = "INFINITY" if self.trouble == Trouble.FAILED else "1"
             attributes |= {f"fail-count-{part.id}#start_0": count, f"last-failure-{part.id}#start_0": "1700000000"}
         is_banned = self.trouble == Trouble.BANNED and part.is_first

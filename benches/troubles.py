@@ -169,7 +169,9 @@ def main() -> None:
             print(f"seed {seed}: {Cluster(seed, 0, Trouble.SOUND).description}")
             sound = None
             for trouble in [Trouble.SOUND, *options.troubles]:
-                small, large = (trial(options, Cluster(seed, options.services * times, trouble), cib) for times in (1, 10))
+                small, large = (
+                    trial(options, Cluster(seed, options.services * times, trouble), cib) for times in (1, 10)
+                )
                 sound = sound or large
                 misses += report(trouble, small, large, sound)
                 rows += len(large.costs)
