@@ -101,7 +101,8 @@ impl PlannedWork {
         let lasts = |finding: &Finding| {
             matches!(finding.rule, Rule::NoQuorum | Rule::ClusterDown) && now.since(finding.since) >= DATING_ERROR
         };
-        let is_halted = cluster.counted_findings().any(lasts);
+        let sees_other_node = cluster.connected().any(|(node, _)| !mark.nodes.contains(node));
+        let is_halted = sees_other_node && cluster.counted_findings().any(lasts);
         let seen = &mut self.turns[position];
         seen.seen_at = now;
         seen.has_gone_wrong |= mark.has_stopped
