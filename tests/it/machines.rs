@@ -327,7 +327,7 @@ async fn discarded_cib_comes_first_unless_the_cluster_is_new_or_the_peer_had_one
     let text = log_start_of_cib(&mut session, &[SET_ASIDE, EMPTY_START]).await;
     let first = text.lines().next().unwrap();
     assert!(first.starts_with("CRITICAL") && first.contains("has discarded its configuration"), "{text}");
-    assert_has(&text, &["crm_verify --xml-file /var/lib/pacemaker/cib/cib.auto.Xq3Lp0"]);
+    assert_has(&text, &["first bring it back", "crm_verify --xml-file /var/lib/pacemaker/cib/cib.auto.Xq3Lp0"]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -32,12 +32,15 @@ pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         critical(Rule::CibDiscarded, Topic::Cluster, "Pacemaker has discarded its configuration: no service is left")
             .since(start.last)
             .meaning("It found no saved CIB usable at its start, and has kept the last one under another name")
+            .help(Fix::advice(
+                "if a node is off or cut off, first bring it back: it can have the configuration, and newer data",
+            ))
             .help(fix![
                 "check the file that it has kept: ",
                 Fix::at_prompt(node, argv!["crm_verify", "--xml-file", path])
             ])
             .help(fix![
-                "if that is your latest configuration, this starts its services: ",
+                "if all nodes are online, and that is your latest configuration, this starts its services: ",
                 Fix::at_prompt(node, restore)
             ]);
     for error in [set_aside, start] {

@@ -1,11 +1,15 @@
 //! A refuted premise withdraws its fix, and an unknown one is said with "if". A finding that has no fix left names the open decision.
 
+use std::collections::BTreeSet;
+
 use super::RuleOutcome;
 use super::context::RuleContext;
 use crate::model::state::VolumeCopy;
-use crate::model::state::replicas::ReplicaSet;
+use crate::model::state::replicas::{ReplicaSet, ReplicaVolume};
 use crate::model::tools::drbd::replication::DiskState;
 use crate::model::values::fixes::{Fix, Premise, argv, fix};
+use crate::model::values::ids::NodeName;
+use crate::model::values::units::joined;
 
 enum PremiseState {
     Holds,
@@ -51,24 +55,57 @@ fn copy_is_away(context: &RuleContext<'_>, replica: &ReplicaSet) -> PremiseState
     if copies.iter().any(|copy| context.is_gone(&copy.node)) {
         return PremiseState::Holds;
     }
-    if copies.len() < 2 || copies.iter().any(|copy| copy.disk.is_none() || !replica.replicates(&copy.node)) {
+    let nodes: BTreeSet<&NodeName> = copies.iter().map(|copy| &copy.node).collect();
+    let is_settled = |copy: &&VolumeCopy| worth(copy).is_some() && replica.replicates(&copy.node);
+    if nodes.len() < 2 || !copies.iter().all(is_settled) {
         return PremiseState::Unknown;
     }
+    if copies.iter().any(|copy| worth(copy) == Some(CopyWorth::Detached)) {
+        let check = "all nodes are connected, so first find out whether the detached disk has the newest data";
+        return PremiseState::Refuted(Fix::advice(check));
+    }
 
-    let has =
-        |states: &[DiskState]| copies.iter().any(|copy| copy.disk.as_ref().is_some_and(|disk| states.contains(disk)));
+    // A forced promotion takes all volumes from one node.
+    let best: Vec<&NodeName> =
+        nodes.into_iter().filter(|node| replica.volumes.iter().all(|volume| has_best_copy(volume, node))).collect();
     let name = &replica.name;
-    // A detached disk can have the newest data, and only a complete copy may be forced.
-    PremiseState::Refuted(if has(&[DiskState::Diskless, DiskState::Failed]) {
-        Fix::advice("all nodes are connected, so first find out whether the detached disk has the newest data")
-    } else if has(&[DiskState::Outdated, DiskState::Consistent]) {
+    PremiseState::Refuted(if best.is_empty() {
+        Fix::advice("all copies are connected, and none is complete: decide between a backup and the damaged data")
+    } else {
         fix![
-            "all copies are connected, so choose a complete one; it overwrites the others. Only on its node: ",
+            format!("all copies are connected, so choose the one to keep. Only on {}: ", joined(&best, " or ")),
             argv!["drbdadm", "primary", "--force", name],
             "; ",
             argv!["drbdadm", "secondary", name]
         ]
-    } else {
-        Fix::advice("all copies are connected, and none is complete: decide between a backup and the damaged data")
     })
+}
+
+/// From the least usable to the best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum CopyWorth {
+    /// Its disk can have the newest data.
+    Detached,
+    Incomplete,
+    Outdated,
+    Consistent,
+    UpToDate,
+}
+
+/// `None`: its state is unknown, or passing.
+fn worth(copy: &VolumeCopy) -> Option<CopyWorth> {
+    match copy.disk.as_ref()? {
+        DiskState::Diskless | DiskState::Failed => Some(CopyWorth::Detached),
+        DiskState::Inconsistent => Some(CopyWorth::Incomplete),
+        DiskState::Outdated => Some(CopyWorth::Outdated),
+        DiskState::Consistent => Some(CopyWorth::Consistent),
+        DiskState::UpToDate => Some(CopyWorth::UpToDate),
+        _ => None,
+    }
+}
+
+/// Whether a node has a complete copy, and no other node a better one.
+fn has_best_copy(volume: &ReplicaVolume, node: &NodeName) -> bool {
+    let own = volume.copies.iter().find(|copy| copy.node == *node).and_then(worth);
+    own > Some(CopyWorth::Incomplete) && volume.copies.iter().all(|copy| worth(copy) <= own)
 }
