@@ -132,6 +132,7 @@ fn names_with_another_meaning_for_drbd_are_refused() {
 fn volume_for_which_a_machine_has_no_disk_is_refused_with_the_limit() {
     let with_volumes = |count: usize| {
         refusals_after(|draft| {
+            *draft = Draft::parse(hatui_provision::EXAMPLE).unwrap();
             for number in draft.volumes.len()..count {
                 let mut volume = draft.volumes[0].clone();
                 (volume.name, volume.mount) = (format!("v{number}"), format!("/srv/v{number}"));
