@@ -1,6 +1,7 @@
 //! What `crm_mon` omits about failures and fencings. `session/queries/failures.rs` reads it, only while there are any.
 
 use core::ops::RangeInclusive;
+use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::findings::UNFENCE;
@@ -15,6 +16,9 @@ use crate::wire::Stamp;
 
 /// The seconds before and after an operation that count as its time.
 const MARGIN_S: u64 = 5;
+
+/// For so long after a fencing, the status of another node can still show its target as online.
+const LATE_STATUS: Duration = Duration::from_secs(6);
 
 #[derive(Debug, Clone, Default)]
 pub struct FailureDetails {
@@ -137,6 +141,6 @@ impl Cluster {
     fn was_member_after(&self, node: &NodeName, at: Stamp) -> bool {
         let last_operation = self.failure_details().operations.last.get(node);
         last_operation.is_some_and(|second| self.by_clock_of(node, *second) > at)
-            || self.last_join(node).is_some_and(|joined| joined > at)
+            || self.last_join(node).is_some_and(|joined| joined > at + LATE_STATUS)
     }
 }
