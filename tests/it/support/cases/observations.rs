@@ -184,6 +184,7 @@ fn node(member: &mut Member, word: &str) {
             (member.pending, member.standby) = (Some(true), Some(true));
             member.feature_set = Some(text("<3.15.1"));
         }),
+        "without-feature-set" => (Some(true), |member| member.feature_set = Some(text("<3.15.1"))),
         "older" => (Some(true), |member| member.feature_set = Some(text("3.15.0"))),
         "standby" => (Some(true), |member| member.standby = Some(true)),
         "standby-on-fail" => (Some(true), |member| member.standby_on_fail = Some(true)),

@@ -149,13 +149,14 @@ fn refuses_corosync_file(context: &RuleContext<'_>, node: &NodeName) -> bool {
 
 /// A node that is away has no feature set in the status, so only the versions tell.
 fn older_pacemaker(context: &RuleContext<'_>, node: &NodeName) -> Option<String> {
-    let version_on = |node: &NodeName| {
-        let mut versions = context.cluster.connected_view(node)?.versions.iter();
-        versions.find(|(component, _)| component.as_str() == "pacemaker").map(|(_, version)| version)
-    };
     context.cluster.connected_view(node)?.no_status().filter(|kind| *kind == ConnectionErrorKind::NotRunning)?;
-    let (own, dc) = (version_on(node)?, version_on(context.status()?.dc.name()?)?);
+    let (own, dc) = (pacemaker_on(context, node)?, pacemaker_on(context, context.status()?.dc.name()?)?);
     (Version::parse(own)? < Version::parse(dc)?).then(|| format!("its Pacemaker {own} is older than {dc} on the DC"))
+}
+
+fn pacemaker_on<'a>(context: &RuleContext<'a>, node: &NodeName) -> Option<&'a str> {
+    let mut versions = context.cluster.connected_view(node)?.versions.iter();
+    versions.find(|(component, _)| component.as_str() == "pacemaker").map(|(_, version)| version.as_str())
 }
 
 pub(super) fn in_standby(name: &NodeName) -> Finding {
@@ -407,6 +408,11 @@ pub(super) fn cannot_rejoin(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let of_member = |member: &Member| {
         let (name, set) = (&member.name, member.feature_set.as_ref().filter(|_| member.state().is_up())?);
         let why = context.status()?.join_obstacle(name, set)?;
+        // Pacemaker can lose the attribute with the feature set when a node joins.
+        let of_dc = context.status()?.dc.name().and_then(|dc| pacemaker_on(context, dc));
+        if set.starts_with('<') && of_dc.is_some() && pacemaker_on(context, name) == of_dc {
+            return None;
+        }
         let finding = warning(
             Rule::CannotRejoin,
             name,
