@@ -98,11 +98,11 @@ impl PlannedWork {
 
         let stays_down = self.down_since.is_some_and(|since| now.since(since) >= LONGEST_PAUSE);
         // Then no status may ever show that the services have stopped.
-        let lasts = |finding: &Finding| {
+        let is_lasting_halt = |finding: &Finding| {
             matches!(finding.rule, Rule::NoQuorum | Rule::ClusterDown) && now.since(finding.since) >= DATING_ERROR
         };
         let sees_other_node = cluster.connected().any(|(node, _)| !mark.nodes.contains(node));
-        let is_halted = sees_other_node && cluster.counted_findings().any(lasts);
+        let is_halted = sees_other_node && cluster.counted_findings().any(is_lasting_halt);
         let seen = &mut self.turns[position];
         seen.seen_at = now;
         seen.has_gone_wrong |= mark.has_stopped

@@ -14,15 +14,15 @@ pub(super) fn owners_in<'q>(
     quotes: impl Iterator<Item = &'q Quote>,
     subject: Option<&ResourceId>,
 ) -> Vec<String> {
-    let words: Vec<&str> = quotes.flat_map(|quote| words_of(&quote.line.description)).collect();
+    let tokens: Vec<&str> = quotes.flat_map(|quote| address_or_path_tokens(&quote.line.description)).collect();
     let mut lines = Vec::new();
-    for holding in cluster.readiness().inspection.chains.holdings.iter().filter(|_| !words.is_empty()) {
+    for holding in cluster.readiness().inspection.chains.holdings.iter().filter(|_| !tokens.is_empty()) {
         let thing = match &holding.claim {
             HeldThing::Address(address) => address.to_string(),
             HeldThing::MountPoint(folder) => folder.to_string(),
             HeldThing::Drbd(_) | HeldThing::Volumes { .. } | HeldThing::Unit(_) => continue,
         };
-        if subject != Some(&holding.primitive) && words.iter().any(|word| names(word, &thing)) {
+        if subject != Some(&holding.primitive) && tokens.iter().any(|token| names(token, &thing)) {
             let nodes: Vec<_> = index.parts(&holding.primitive).iter().flat_map(|part| &part.on).collect();
             let state = if nodes.is_empty() { "is stopped".to_owned() } else { format!("runs{}", on(&nodes)) };
             lines.push(format!("{thing} belongs to {}, which {state}", holding.primitive));
@@ -31,16 +31,16 @@ pub(super) fn owners_in<'q>(
     lines
 }
 
-/// The words that can be an address or a path.
-fn words_of(line: &str) -> impl Iterator<Item = &str> {
-    let words = line.split(|c: char| c.is_whitespace() || "\"'`()[]<>=,;".contains(c));
-    words.map(|word| word.trim_end_matches(['.', ':'])).filter(|word| word.contains(['.', ':', '/']))
+/// The parts of a line that can be an address or a path.
+fn address_or_path_tokens(line: &str) -> impl Iterator<Item = &str> {
+    let tokens = line.split(|c: char| c.is_whitespace() || "\"'`()[]<>=,;".contains(c));
+    tokens.map(|token| token.trim_end_matches(['.', ':'])).filter(|token| token.contains(['.', ':', '/']))
 }
 
 /// A port, a prefix length or the rest of a path can follow.
-fn names(word: &str, thing: &str) -> bool {
+fn names(token: &str, thing: &str) -> bool {
     let has_port = |rest: &str| rest.starts_with(':') && !thing.contains(':');
-    word.strip_prefix(thing).is_some_and(|rest| rest.is_empty() || rest.starts_with('/') || has_port(rest))
+    token.strip_prefix(thing).is_some_and(|rest| rest.is_empty() || rest.starts_with('/') || has_port(rest))
 }
 
 #[cfg(test)]
@@ -49,7 +49,7 @@ mod tests {
 
     #[test]
     fn only_a_whole_address_or_folder_is_named() {
-        let is_named = |line: &str, thing: &str| words_of(line).any(|word| names(word, thing));
+        let is_named = |line: &str, thing: &str| address_or_path_tokens(line).any(|token| names(token, thing));
         for line in [
             "server at \"10.0.0.1\", port 5432",
             "bind() to 10.0.0.1:80 failed",
