@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 pub use fence_parameters::is_switched_off;
 use ipnet::IpNet;
 use objection::Objection;
-pub(super) use objection::{Objected, is_system_unit, network_flaw};
+pub(super) use objection::{DATA_DISK_LETTERS, Objected, is_system_unit, network_flaw};
 use origin::Origin;
 
 pub use super::kinds::ServiceKind;

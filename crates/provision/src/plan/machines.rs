@@ -33,7 +33,7 @@ use ipnet::IpAdd as _;
 use super::{Level, Planner, Section, identity};
 use crate::os::Os;
 use crate::spec::with_prefix;
-use crate::spec::{Node, Spec, Volume};
+use crate::spec::{DATA_DISK_LETTERS, Node, Spec, Volume};
 use crate::wire::Argv;
 use crate::{Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Unit, pool};
 
@@ -85,7 +85,7 @@ impl<'a> Guest<'a> {
     fn disks(&self) -> Vec<DataDisk<'a>> {
         let is_used =
             |device: &String| self.is_made && self.domain.is_some_and(|domain| domain.disks.contains_key(device));
-        let mut free = ('b'..'z').map(|letter| format!("vd{letter}")).filter(|device| !is_used(device));
+        let mut free = DATA_DISK_LETTERS.map(|letter| format!("vd{letter}")).filter(|device| !is_used(device));
         let index = self.spec.nodes.iter().position(|node| node.name == self.name);
         let disk =
             |volume: &'a Volume| match self.device_of(&pool::data(self.name, &volume.name)).filter(|_| self.is_made) {
@@ -205,8 +205,10 @@ pub(super) fn expected(spec: &Spec, facts: &Facts, node_index: usize) -> Machine
     let node = &spec.nodes[node_index];
     let medium = Medium::of(spec, facts);
     let os = medium.os().unwrap_or(Os::Other);
-    let disks =
-        spec.volumes_on(node_index).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
+    let disks = spec
+        .volumes_on(node_index)
+        .zip(DATA_DISK_LETTERS)
+        .map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
     Machine {
         system: medium.system,
         version: medium.version,

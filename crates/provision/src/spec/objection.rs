@@ -18,8 +18,8 @@ use crate::wire::without_domain;
 const SYSTEM_UNITS: &str = "ssh sshd corosync corosync-qdevice corosync-notifyd pacemaker pacemaker_remote pcsd sbd drbd \
     networking NetworkManager dbus udev chrony chronyd multipathd iscsid open-iscsi";
 
-/// `vdb` to `vdy`: the system and its seed take the other two letters.
-const MOST_DATA_DISKS: usize = 24;
+/// Of the devices `vdb` to `vdy`. The system and its seed take the other two letters.
+pub(crate) const DATA_DISK_LETTERS: core::ops::Range<char> = 'b'..'z';
 
 /// The directories in `/var/lib` that a node needs for itself.
 const SYSTEM_STATE: &str = "pacemaker corosync heartbeat drbd dkms dpkg apt systemd";
@@ -151,15 +151,14 @@ impl Objections {
 
     /// Objects to the first volume that a machine has no disk for.
     fn check_disk_counts(&mut self, draft: &Draft) {
+        let most = DATA_DISK_LETTERS.count();
         for (place, node) in draft.nodes.iter().filter(|node| !node.remove).enumerate() {
             let has_copy =
                 |volume: &VolumeDraft| volume.nodes.contains(&node.name) || (volume.nodes.is_empty() && place < 2);
             let mut own = draft.volumes.iter().enumerate().filter(|(_, volume)| !volume.remove && has_copy(volume));
-            if let Some((index, volume)) = own.nth(MOST_DATA_DISKS) {
-                let why = format!(
-                    "hatui gives a machine at most {MOST_DATA_DISKS} data disks: put fewer volumes on {}",
-                    node.name
-                );
+            if let Some((index, volume)) = own.nth(most) {
+                let why =
+                    format!("hatui gives a machine at most {most} data disks: put fewer volumes on {}", node.name);
                 return self.add(
                     &Objected::Volume(volume.name.clone()),
                     format!("volume.{index}.name"),
