@@ -8,7 +8,7 @@ import random
 import sys
 from dataclasses import dataclass, field
 from enum import StrEnum
-from xml.etree.ElementTree import Element, SubElement, indent, tostring
+from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostring
 
 from large_cib import (
     FEATURE_SET,
@@ -208,6 +208,17 @@ class Cluster:
             self.add_node_state(status, node)
         indent(cib)
         return tostring(cib, encoding="unicode").replace(" />", "/>")
+
+
+def with_moved_fence_device(text: str) -> str:
+    """The next version of a drawn CIB."""
+    cib = fromstring(text)
+    cib.set("num_updates", "2")
+    hosts = host_list(len(cib.findall(".//node_state")))
+    for history, task in zip(cib.iterfind(".//lrm_resource[@id='fence']"), ("stop", "start"), strict=False):
+        del history[:]
+        add_result(history, task, parameters=f' pcmk_host_list="{hosts}"')
+    return tostring(cib, encoding="unicode").replace(" />", "/>")
 
 
 if __name__ == "__main__":
