@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints a drawn cluster file for the machines of stand_ins.py: cluster_file.py SEED VOLUMES.
+"""Prints a drawn cluster file for the machines of stand_in_nodes.py: cluster_file.py SEED VOLUMES.
 
 The seed draws the mix of volumes and services. The nodes are those of the same seed in shapes.py.
 """

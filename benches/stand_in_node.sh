@@ -1,5 +1,5 @@
 #!/bin/bash
-# Serves one login of stand_ins.py on its standard streams, in new namespaces: stand_in_node.sh node-N|10.0.0.N KEY
+# Serves one login of stand_in_nodes.py on its standard streams, in new namespaces: stand_in_node.sh node-N|10.0.0.N KEY
 set -eu
 number=${1##*[-.]} key=$2 tools=$(dirname "$0")/stand_in_tools.sh
 [ "$number" -le "$MEMBERS" ]

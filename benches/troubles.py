@@ -20,7 +20,7 @@ from costs import Cost, command_cost
 from monitor import IDLE_SECONDS, LIVE_PAGES, PAGES, Monitor, Pages, open_monitor
 from records import Records
 from shapes import Cluster, Trouble
-from stand_ins import StandIns, leave_network
+from stand_in_nodes import StandIns, leave_network
 
 MOST_GROWTH = 1.2
 MOST_BESIDE_SOUND = 2.0
