@@ -528,6 +528,41 @@ fn configuration_is_sent_on_epoch_change_if_different() {
 }
 
 #[test]
+fn one_query_reads_the_sections_and_a_missing_one_is_asked_for() {
+    const NODES: &str = "  <nodes>\n    <node id=\"1\"/>\n  </nodes>\n";
+    let node = &Node::new();
+    node.put("cibadmin.out", &format!("<xpath-query>\n  <crm_config/>\n{NODES}</xpath-query>\n"));
+    node.put("cibadmin.-Q_-o_constraints.out", "<constraints/>\n");
+    let watcher = node.watch("pacemaker");
+    assert_eq!(watcher.nth("constraints", 1).text(), "<constraints/>\n");
+    assert_eq!(watcher.nth("options", 1).text(), "  <crm_config/>\n");
+    assert_eq!(watcher.nth("attributes", 1).text(), NODES);
+    assert_eq!(node.calls("cibadmin -Q_-o_crm_config") + node.calls("cibadmin -Q_-o_nodes"), 0);
+}
+
+#[test]
+fn log_is_followed_only_where_the_dc_is_or_may_be() {
+    const OTHER_DC: &str = "<current_dc present=\"true\" name=\"ha-node-10\"/>";
+    let node = &Node::new();
+    node.put("pacemaker.log", "");
+    let watcher = node.watch_without_polling("pacemaker");
+    let await_followers = |summary: &str, count: usize| {
+        let end = "<status code=\"0\"/>\n</pacemaker-result>\n";
+        node.put("crm_mon.out", &format!("<pacemaker-result >\n{summary}\n{end}"));
+        watcher.send("w");
+        until(summary, || {
+            let is_follower = |line: &str| line.starts_with("tail ") || line.starts_with("grep ");
+            node.processes().iter().filter(|(_, line)| is_follower(line)).count() == count
+        });
+    };
+    await_followers("<current_dc present=\"true\" name=\"ha-node-1\"/>", 2);
+    await_followers(OTHER_DC, 0);
+    await_followers("<current_dc present=\"false\"/>", 2);
+    await_followers(OTHER_DC, 0);
+    await_followers(&format!("{OTHER_DC}\n<node name=\"ha-node-10\" shutdown=\"true\"/>"), 2);
+}
+
+#[test]
 fn header_mode_runs_no_status_query() {
     let node = &Node::new();
     let watcher = node.watch_as("pacemaker", "-", "header", TIMINGS);

@@ -1,7 +1,9 @@
 # The common part of the three watchers. See PROTOCOL.md. Needs bash 4.2, Linux, coreutils.
 # Two shells: this one writes all frames, `heart` reads the keepalive. The other processes are the trigger and the running tool.
 # All are in one process group, which `end` kills.
+# A text in quotes or in an argument costs bash four times as much as in a plain assignment. So documents stay in `out`.
 set -f
+shopt -u xpg_echo
 LC_ALL=C TZ=UTC
 export LC_ALL TZ
 refuse() { echo "hatui-watch: $1" >&2; exit 64; }
@@ -12,7 +14,7 @@ case $sudo in -|sudo) ;; *) refuse sudo ;; esac
 case $pace in document|header) ;; *) refuse pace ;; esac
 [[ $figures =~ ^([0-9]+),([0-9]+),([0-9]+)$ ]] || refuse intervals
 keep=${BASH_REMATCH[1]} limit=${BASH_REMATCH[2]} slow=${BASH_REMATCH[3]}
-nl=$'\n' remote=
+nl=$'\n' remote= is_output_shared= step_at=0
 read -r _ _ _ _ group _ </proc/$$/stat || refuse 'no /proc'
 [ "$group" = $$ ] || refuse 'no process group of its own'
 declare -A last failed trouble chore_at
@@ -33,20 +35,25 @@ leave() {
   end
 }
 say() { printf '@hatui %s %s\n' "$nonce" "$1" >&5 || end; }
-# bash writes a long text in pieces. Where drbdsetup writes to the same output, `cat` writes it at once.
-frame() {
-  set -- "@hatui $nonce $1 bytes=${#2}" "$2"
-  if [ "$feed" != drbd ]; then printf '%s\n' "$@" >&5 || end; return; fi
-  printf '%s\n' "$@" >/proc/self/fd/8
+frame() { local out=$2; frame_out "$1"; }
+# Sends `out`. bash writes a text in pieces, `echo` in fewer than `printf`. Where drbdsetup writes to the same output, `cat` writes it at once.
+frame_out() {
+  if [ -z "$is_output_shared" ]; then echo "@hatui $nonce $1 bytes=${#out}$nl$out" >&5 || end; return; fi
+  echo "@hatui $nonce $1 bytes=${#out}$nl$out" >/proc/self/fd/8
   cat /proc/self/fd/8 >&5 || end
 }
 # now: uptime in hundredths of a second
 clock() { read -r now _ </proc/uptime; now=$((10#${now/.})); }
 # Whether this time has come. If not, the main loop wakes for it.
 is_due() { ((now >= $1)) || { due=$(($1 < due ? $1 : due)); return 1; }; }
+# plan TIME...: asks for a step at the first beat from that time on. The main loop does not wake for it.
+plan() { local time; for time; do ((time >= step_at)) || step_at=$time; done; }
 # chore NAME INTERVAL: runs the function NAME at once, and then as often as the budget allows.
 chore() {
-  [ -z "${chore_at[$1]}" ] || ((stretch > 0 && now >= ${chore_at[$1]} + $2 * stretch)) || return 0
+  [ -n "${chore_at[$1]}" ] && ((stretch == 0 || now < ${chore_at[$1]} + $2 * stretch)) || do_chore "$@"
+  ((stretch == 0 || ${chore_at[$1]} + $2 * stretch >= step_at)) || step_at=$((${chore_at[$1]} + $2 * stretch))
+}
+do_chore() {
   has_timed_out=
   "$1"
   chore_at[$1]=$now
@@ -66,22 +73,24 @@ confirm() { say "beat answered=$kind ms=${took}0"; }
 # Reads the keepalive. Ends the watcher if the keepalive is missing or the main shell is gone.
 heart() {
   trap '' TERM INT HUP PIPE
-  clock; missing=$((now + keep * 100))
+  patience=$((keep / 4 + 1)) silence=0
   while kill -0 $$; do
-    read -r -t $((keep / 4 + 1)) -u 3 word
+    read -r -t $patience -u 3 word
     rc=$?
     # A word can arrive together with the timeout. The main loop may drop the space.
     case $word in
-      w|d|h|n) echo " $word" ;;
+      w|d|h) echo " $word" ;;
+      # For drbdsetup. A stream that reads no input leaves the first one in the pipe.
+      n) [ $feed != drbd ] || read -t 0 -u 4 || echo n >&4 ;;
       budget*) [ "$word" = "$budget" ] || { budget=$word; echo " $word"; } ;;
     esac
     if [ $rc = 0 ]; then
-      clock; missing=$((now + keep * 100))
+      silence=0
     elif [ $rc -le 128 ]; then
       kill -USR1 $$; sleep 2; break
     else
-      clock
-      [ "$now" -lt $missing ] || { kill -USR2 $$; sleep 2; break; }
+      silence=$((silence + patience))
+      [ $silence -lt $keep ] || { kill -USR2 $$; sleep 2; break; }
     fi
   done
   end
@@ -175,15 +184,15 @@ give() {
     return 1
   fi
   [ -z "${failed[$kind]}" ] || say "ok tool=$tool kind=$kind"
-  failed[$kind]= key="$rc ${key:-$out}"
-  if [ "$key" != "${last[$kind]}" ]; then changed=1 last[$kind]=$key; frame "$kind rc=$rc${1+ $1}" "$out"; fi
+  failed[$kind]= key=$rc:${key:-$out}
+  # `!=` would cost more, because it takes a pattern.
+  if [[ $key < ${last[$kind]} || $key > ${last[$kind]} ]]; then changed=1 last[$kind]=$key; frame_out "$kind rc=$rc${1+ $1}"; fi
   key=
 }
 handle() {
   case $ev in
     d) [ "$pace" = document ] || { pace=document dirty=1 last[document]=; } ;;
     h) pace=header ;;
-    n) fresh=1 ;;
     w) wake=1 ;;
     budget*) take_budget ;;
     *) woken ;;
@@ -223,7 +232,7 @@ is_left_alone() {
 }
 greet() {
   [ $feed != pacemaker ] || [ -n "$remote" ] || find_remote
-  wake= fresh= key= root= most=$limit limit=3
+  wake= key= root= most=$limit limit=3
   clock; beat_at=$((now + 1000))
   # One watcher of a node is enough to ask for its name.
   out= rc=0 cut= kind=hello tool=crm_node
@@ -236,7 +245,15 @@ greet() {
   tell_remote
   report_trouble "$cut"
 }
-# The main loop. `step` does what is due. It is called again at $due, which it can set to an earlier time.
+# `step` does what is due. It is called again after an event, at $due, as it has planned, after the process $guarded has ended, and at
+# the latest after 10 s.
+take_step() {
+  due=$((now + 1000)) step_at=$((now + 1000)) guarded=
+  step
+  ((due >= step_at)) || step_at=$due
+  clock
+}
+# The main loop. Most of its turns only beat.
 watch() {
   [ "$asked" = "$feed" ] || refuse feed
   make_folder
@@ -248,6 +265,8 @@ watch() {
   trap 'leave keepalive' USR2
   # 6: events; 7: error output of tools; 8: their output.
   exec 6<> <(:) 7< <(:) 8<>"$folder/out"
+  # The input of DRBD's stream.
+  [ $feed != drbd ] || exec 4<> <(:)
   rm -r "$folder"
   heart >&6 5>&- 7>&- 8>&- &
   heart=$!
@@ -257,14 +276,11 @@ watch() {
   start
   while :; do
     clock; beat
-    due=$((beat_at + 20))
-    step
-    clock
-    left=$((due - now))
-    [ $left -ge 1 ] || left=1
+    ((now < step_at)) && kill -0 "${guarded:-$$}" || take_step
+    ((left = (due < beat_at + 20 ? due : beat_at + 20) - now, left > 0)) || left=1
     printf -v left '%d.%02d' $((left / 100)) $((left % 100))
     # A `read` that times out can cut a line, and bash 4 then loses a byte. So this waits for the first byte only, which no line needs.
     read -r -n 1 -t $left -u 6 _
-    while read -t 0 -u 6; do read -r -t 1 -u 6 ev; handle; done
+    while read -t 0 -u 6; do read -r -t 1 -u 6 ev; handle; step_at=0; done
   done
 }

@@ -130,11 +130,13 @@ latency() {
   # Without knet there are no such keys: the tool prints nothing, and exits with 1.
   [ "$rc$out$err" != 1 ] || rc=0
   few=
-  while IFS= read -r line; do
+  IFS=$nl
+  for line in $out; do
     case $line in
       *.connected\ *|*.latency_ave\ *|*.latency_max\ *|*.latency_samples\ *|*.down_count\ *|*.mtu\ *) few+=$line$nl ;;
     esac
-  done </proc/self/fd/8
+  done
+  unset IFS
   out=${few%"$nl"}
   give
 }
@@ -210,9 +212,12 @@ step() {
   machine
   # Last: the frames before it are not sent if they are empty, so this one shows that the first round is complete.
   [ "$now" -lt $clock_at ] || tell_time
-  if [ -n "$well" ] && [ "$sudo" = - ] && [ "$now" -ge $waker_at ]; then
+  plan $links_at $usage_at $clock_at ${well:+$quorum_at}
+  [ -n "$well" ] && [ "$sudo" = - ] || return 0
+  if [ "$now" -ge $waker_at ]; then
     waker_at=$((now + quiet))
     [ -n "$waker" ] && kill -0 "$waker" || waken
   fi
+  plan $waker_at
 }
 watch

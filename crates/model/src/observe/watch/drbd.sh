@@ -3,8 +3,8 @@
 feed=drbd
 start() {
   mode= tools= tools_at=0 at=0 tries=0 no_json= stream= killed= proc_at=0 syncs=
-  # The input and the error output of the stream.
-  exec 4<> <(:) 3<> <(:)
+  # The error output of the stream.
+  exec 3<> <(:)
 }
 # A new mode. Earlier failures are invalid.
 mode_is() {
@@ -46,7 +46,7 @@ begin() {
   [ $mode = poll ] || set -- drbdsetup events2 --statistics
   [ "$sudo" = - ] || set -- sudo -n "/usr/sbin/$@"
   exec_allowed "$@" </proc/self/fd/4 >&5 2>&3 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- &
-  stream=$! since=$now due=$((now + 50))
+  stream=$! since=$now due=$((now + 50)) is_output_shared=1
 }
 # A stream is silent when all is well, when it hangs, and when DRBD 8.4 has lost an event. The dump of a new one vouches for it.
 begin_again() {
@@ -104,11 +104,12 @@ look() {
 step() {
   if [ -n "$stream" ]; then
     if kill -0 "$stream"; then
-      if [ $mode = poll ]; then [ -z "$fresh" ] || echo n >&4
-      elif [ "$now" -ge $proc_at ]; then progress
+      if [ $mode != poll ]; then
+        [ "$now" -lt $proc_at ] || progress
+        plan $proc_at
       fi
       if [ "$sudo" = - ] && [ -z "$syncs" ] && { [ -n "$wake" ] || [ "$now" -ge $((since + slow * 3000)) ]; }; then begin_again; fi
-      fresh= wake=
+      wake= guarded=$stream
       [ -z "$syncs" ] || [ $mode = poll ] || [ $proc_at -ge $due ] || due=$proc_at
       # A new stream can end at once.
       [ "$now" -ge $((since + 150)) ] || due=$((now + 50))
@@ -116,17 +117,18 @@ step() {
     fi
     ended
   fi
-  fresh=
   if [ -n "$wake" ]; then
     wake=
     [ "$at" -gt $((now + slow * 100 + 300)) ] || at=$now
   fi
-  [ "$now" -ge "$at" ] || return 0
-  decide
-  case $mode in
-    poll|events) begin ;;
-    now|status) look ;;
-    absent) at=$((now + slow * 100)) ;;
-  esac
+  if [ "$now" -ge "$at" ]; then
+    decide
+    case $mode in
+      poll|events) begin ;;
+      now|status) look ;;
+      absent) at=$((now + slow * 100)) ;;
+    esac
+  fi
+  plan "$at"
 }
 watch

@@ -10,6 +10,8 @@ start() {
   exec 4</dev/null
   # dirty: a status query is wanted, since wanted_at. is_urgent: it need not wait. well: the last one has succeeded.
   dirty=1 is_urgent='' well='' wanted_at=$now changed_at=0
+  # When a trigger or hatui has last hinted at a change.
+  hinted_at=$now
   # When each query has last ended, and how long that for the status took.
   status_at=0 version_at=0 duration=0 has_queried=''
   # Nothing runs before denied_until, and no status query before retry_at.
@@ -29,16 +31,23 @@ note_change() {
 
 # Sends the document `out` if it differs. Its head has lines that differ each time.
 send_document() {
-  local line IFS=$nl
-  key=$out
-  for line in ${out:0:5000}; do
+  local line top head dc='' IFS=$nl
+  top=${out:0:5000}
+  head=${top%%'<last_change '*} key=''
+  for line in $head; do
     case $line in
-      *'<pacemaker-result '* | *'<pacemakerd '* | *'<last_update '*) key=${key/"$line$nl"/} ;;
-      *'</summary>'*) break ;;
+      *'<pacemaker-result '* | *'<pacemakerd '* | *'<last_update '*) continue ;;
+      *'<current_dc present="true"'*) dc=$line ;;
     esac
+    key+=$line$nl
   done
   unset IFS
-  give "ms=${duration}0"
+  key+=${out:${#head}}
+  give "ms=${duration}0" || return
+  [ -n "$changed" ] || return 0
+  # A DC that shuts down hands over at once.
+  is_dc_elsewhere=''
+  [[ -z $dc || -z $node || $dc == *" name=\"$node\""* || $top == *' shutdown="true"'* ]] || is_dc_elsewhere=1
 }
 
 # The daemon prints the first of several changes at once, and the next ones up to 2 s later. So a query follows.
@@ -75,9 +84,15 @@ count_time() {
   used=$((fields[15] + fields[16]))
 }
 
+# The daemon prints the first change after a quiet time at once.
+is_version_current() {
+  ((now < version_at + 3)) && return
+  has_stream && [ -z "${failed[cib]}" ] && ((version_at > hinted_at && now >= hinted_at + follow))
+}
+
 query_status() {
   # The status then includes all changes up to this version.
-  ((now < version_at + 3)) || query_version
+  is_version_current || query_version
   count_time
   local before=$used
   ask_status
@@ -134,13 +149,17 @@ tend_sections() {
 }
 
 step() {
-  if [ -z "$remote$well" ] && ((now >= remote_at)); then
-    remote_at=$((now + 200))
-    find_remote
-    tell_remote
+  if [ -z "$remote$well" ]; then
+    if ((now >= remote_at)); then
+      remote_at=$((now + 200))
+      find_remote
+      tell_remote
+    fi
+    plan "$remote_at"
   fi
   ! is_left_alone || { stop_trigger; return; }
-  ((now >= denied_until)) || return 0
+  ((now >= denied_until)) || { plan "$denied_until"; return; }
+  [ -z "$has_printed$wake$is_urgent" ] || hinted_at=$now
   [ -z "$has_printed" ] || forward_document
   has_queried=''
   [ -z "$wake" ] || { wake=''; note_change; }

@@ -4,7 +4,7 @@
 
 # The frames of a feed are collected, so that hatui gets a round as a whole.
 say() { collected+="@hatui $nonce $1$nl"; }
-frame() { collected+="@hatui $nonce $1 bytes=${#2}$nl$2$nl"; }
+frame_out() { collected+="@hatui $nonce $1 bytes=${#out}$nl$out$nl"; }
 # send HEAD PAYLOAD. Four shells share the output. The one that has taken the byte from pipe 6 may write.
 send() {
   read -r -N 1 -u 6 _

@@ -38,10 +38,24 @@ report_stop_mark() {
 
 # Sends the sections of the configuration that differ. After a failure, sections_retry is the time until the next attempt.
 send_sections() {
-  local frame_and_section
+  local frame_and_section section pattern together=''
+  # A query costs much the same, whatever it asks for. The rules of sudo allow only those for one section, which also tell what fails.
+  if [ "$sudo" = - ] && ((${sections_retry:-0} == 0)); then
+    run constraints cibadmin -Q --xpath '/cib/configuration/constraints|/cib/configuration/crm_config|/cib/configuration/nodes'
+    case $rc in
+      0) together=$out ;;
+      124) give; sections_retry=$((slow * 100)); return ;;
+    esac
+  fi
   sections_retry=0
   for frame_and_section in constraints:constraints options:crm_config attributes:nodes; do
-    run_root "${frame_and_section%:*}" cibadmin -Q -o "${frame_and_section#*:}"
+    kind=${frame_and_section%:*} section=${frame_and_section#*:}
+    pattern="$nl  <$section/>$nl|$nl  <$section>.*$nl  </$section>$nl"
+    if [[ $together =~ $pattern ]]; then
+      rc=0 out=${BASH_REMATCH[0]:1}
+    else
+      run_root "$kind" cibadmin -Q -o "$section"
+    fi
     if give; then
       [ "$kind" != options ] || live_cib=$live_header$out
     elif denied; then

@@ -2,6 +2,8 @@
 # The triggers of the feed `pacemaker`. crm_mon as a daemon prints a document after a change; if it cannot print XML, each line of its
 # text asks for a query. Its last document comes 2 s late, so the log tells when the DC has finished its work.
 log_file=/var/log/pacemaker/pacemaker.log log_pid=''
+# wants_log: a trigger has been started. is_dc_elsewhere: this node's log will not tell the end of the work.
+wants_log='' is_dc_elsewhere=''
 trigger_form=xml
 # trigger_bytes: how much the daemon has printed; empty without a daemon. At the limit it is restarted, because its output stays in memory.
 trigger_pid='' trigger_bytes='' most_kept=8000000
@@ -35,7 +37,7 @@ start_trigger() {
     exec 4</dev/null
     stdbuf -oL crm_mon -N -i 10 >&6 4>&- 5>&- 6>&- 7>&- 8>&- &
   fi
-  trigger_pid=$! trigger_at=$((now + 500))
+  trigger_pid=$! trigger_at=$((now + 500)) wants_log=1
 }
 
 stop_trigger() {
@@ -43,6 +45,7 @@ stop_trigger() {
   # A subshell that has just started can lose SIGTERM.
   kill -9 "$trigger_pid"
   trigger_pid='' trigger_bytes=''
+  plan "$now"
 }
 
 # Exit code 64: crm_mon has no text output either, so the daemon is tried again in a minute.
@@ -54,12 +57,21 @@ reap_trigger() {
   fi
   [ "$trigger_bytes" = 0 ] || trigger_bytes=''
   trigger_pid=''
+  plan "$now"
 }
 
-follow_log() {
-  [ -z "$log_pid" ] && [ -r $log_file ] || return 0
-  tail -n 0 -F $log_file 4>&- 5>&- 6>&- 7>&- 8>&- | grep -aF --line-buffered -e '-> S_IDLE' >&6 4>&- 5>&- 6>&- 7>&- 8>&- &
-  log_pid=$!
+# Each line of the log wakes two processes, so it is followed only where the DC is, or soon may be. grep ends with tail.
+tend_log() {
+  if [ -z "$log_pid" ]; then
+    [ -n "$wants_log" ] && [ -z "$is_dc_elsewhere" ] && [ -r $log_file ] || return 0
+    tail -n 0 -F $log_file > >(exec grep -aoF --line-buffered -e '-> S_IDLE' >&6 4>&- 5>&- 6>&- 7>&- 8>&-) 4>&- 5>&- 6>&- 7>&- 8>&- &
+    log_pid=$!
+  elif ! kill -0 "$log_pid"; then
+    log_pid='' wants_log=''
+  elif [ -n "$is_dc_elsewhere" ]; then
+    kill -9 "$log_pid"
+    log_pid=''
+  fi
 }
 
 # A process that sudo has started could not be ended, so there is no trigger with sudo.
@@ -69,8 +81,9 @@ tend_trigger() {
     stop_trigger
   elif [ -z "$trigger_pid" ] && [ "$sudo" = - ] && [ -n "$well" ] && is_due "$trigger_at"; then
     start_trigger
-    follow_log
   fi
+  guarded=$trigger_pid
+  tend_log
 }
 
 # For a line of a trigger.
