@@ -12,7 +12,7 @@ from random import Random
 
 from incident_proof import lab
 
-from . import cluster, faults, fixes, views
+from . import cluster, faults, fixes, premises, views
 from .cluster import ACTIVE, GROUP, NODES, STANDBY, fencings, has_failed, runs_on
 from .faults import Fault
 from .hatui import STATUS, Hatui
@@ -39,6 +39,7 @@ class Result(Enum):
     FALSE_ALARM = "false alarm"
     DISAGREEMENT = "the views disagree"
     HARMFUL_FIX = "harmful fix"
+    FALSE_PREMISE = "fix with a false premise"
     USELESS_FIX = "down after the first fix"
     STALE = "alarm after the repair"
     STILL_DOWN = "down after the repair"
@@ -133,6 +134,16 @@ def compare_views(hatui: Hatui) -> Iterator[Result]:
         yield Result.DISAGREEMENT
 
 
+def check_premises(hatui: Hatui) -> Iterator[Result]:
+    """Only a cluster that has stood still meanwhile can refute an answer."""
+    before = cluster.status().partition("Node List:")[2]
+    answer = hatui.ask(*STATUS) + hatui.ask("why")
+    status = cluster.status().partition("Node List:")[2]
+    if status and status == before and (found := list(premises.refuted(answer, status))):
+        hatui.note("false premise", "\n".join(found))
+        yield Result.FALSE_PREMISE
+
+
 def try_first_fix(hatui: Hatui) -> Iterator[Result]:
     """For a service that one node could run safely."""
     if not any(map(cluster.serves, NODES)):
@@ -206,6 +217,7 @@ def after_repair(words: tuple[str, ...], service: Service, hatui: Hatui) -> Iter
 def play_fault(fault: Fault, node: str, service: Service, hatui: Hatui) -> Iterator[Result]:
     yield from break_active(fault, service, hatui) if node == ACTIVE else break_standby(fault, hatui)
     yield from compare_views(hatui)
+    yield from check_premises(hatui)
     # The other node is sound after each fault of a node's files.
     if fault.needs_restart:
         yield from try_first_fix(hatui)
@@ -228,6 +240,7 @@ def play_situation(situation: Situation, service: Service, hatui: Hatui) -> Iter
             yield from ask_at_once(hatui, provoke)
             yield ask_settled(hatui, is_right)
             yield from compare_views(hatui)
+            yield from check_premises(hatui)
             yield from ask_stopped(hatui, is_right)
             cluster.equip(service)
         else:
@@ -236,6 +249,7 @@ def play_situation(situation: Situation, service: Service, hatui: Hatui) -> Iter
             hatui.note("crm_mon", cluster.status())
             yield Result.RIGHT if is_right(hatui.status()) else Result.WRONG
             yield from compare_views(hatui)
+            yield from check_premises(hatui)
         if situation.has_safe_node:
             yield from try_first_fix(hatui)
         if not fixes.follow(hatui, is_repaired=False):

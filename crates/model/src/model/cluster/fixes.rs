@@ -7,11 +7,11 @@ impl Cluster {
     /// A fix as text for the reader of this session. It names commands of the palette, because a key would act on the subject
     /// of the page.
     pub fn render(&self, fix: &Fix) -> String {
-        fix.clone().without_keys().render(self.audience().reader)
+        self.with_checked_premises(fix).without_keys().render(self.audience().reader)
     }
 
     /// The fix, or what must come before it, because it would start an old copy or rely on a refuted fence device.
     pub fn safe_fix(&self, fix: Fix) -> Fix {
-        self.safe_for_fencing(self.safe_for_copies(fix))
+        self.with_checked_premises(&self.safe_for_fencing(self.safe_for_copies(fix)))
     }
 }

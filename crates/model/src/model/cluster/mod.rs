@@ -22,6 +22,7 @@ mod outlook;
 pub mod own_host;
 mod planned_stop;
 mod planned_work;
+mod premises;
 pub mod quotations;
 pub(crate) mod readiness;
 pub(crate) mod reducer;

@@ -76,12 +76,15 @@ pub struct Fix {
     parts: Vec<FixPart>,
     /// Whether it is shown where a key would act on something else.
     avoids_keys: bool,
-    premise: Option<Premise>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum FixPart {
     Advice(String),
+    /// It is said as a condition, until a check has shown that it holds.
+    Condition(Premise),
+    /// A premise that the words of the fix, or the step before it, have said already.
+    Implied(Premise),
     /// The words before and behind a command that only looks for the cause.
     BeforeSearch,
     BehindSearch,
@@ -134,7 +137,8 @@ impl Fix {
     /// Whether it is more than advice, or a page to look at.
     pub(crate) fn may_change_cluster(&self) -> bool {
         self.parts.iter().any(|part| match part {
-            FixPart::Advice(_) | FixPart::BeforeSearch | FixPart::BehindSearch => false,
+            FixPart::Advice(_) | FixPart::Condition(_) | FixPart::Implied(_) => false,
+            FixPart::BeforeSearch | FixPart::BehindSearch => false,
             FixPart::Own(own) | FixPart::Either { own, .. } => own.changes_cluster(),
             FixPart::Command(_) | FixPart::CommandOn { .. } => true,
         })
@@ -149,16 +153,29 @@ impl Fix {
         let next = next.into_fix();
         self.parts.extend(next.parts);
         self.avoids_keys |= next.avoids_keys;
-        self.premise = self.premise.or(next.premise);
         self
     }
 
+    /// Begins with its premise as a condition.
     pub(crate) fn assuming(self, premise: Premise) -> Self {
-        Self { premise: Some(premise), ..self }
+        Self::of(FixPart::Condition(premise)).and(self)
     }
 
-    pub(crate) fn premise(&self) -> Option<&Premise> {
-        self.premise.as_ref()
+    /// Has a premise, and no words for it.
+    pub(crate) fn implying(self, premise: Premise) -> Self {
+        Self::of(FixPart::Implied(premise)).and(self)
+    }
+
+    pub(crate) fn premises(&self) -> impl Iterator<Item = &Premise> {
+        self.parts.iter().filter_map(|part| match part {
+            FixPart::Condition(premise) | FixPart::Implied(premise) => Some(premise),
+            _ => None,
+        })
+    }
+
+    /// Drops the condition of a premise that holds.
+    pub(crate) fn grant(&mut self, premise: &Premise) {
+        self.parts.retain(|part| !matches!(part, FixPart::Condition(own) if own == premise));
     }
 
     /// Several steps in one line.
@@ -202,6 +219,8 @@ impl Fix {
         for (index, part) in self.parts.iter().enumerate() {
             let text = match part {
                 FixPart::Advice(advice) => advice.clone(),
+                FixPart::Condition(premise) => premise.condition(),
+                FixPart::Implied(_) => continue,
                 FixPart::BeforeSearch => "find the cause: ".to_owned(),
                 FixPart::BehindSearch => "; ".to_owned(),
                 FixPart::Command(command) => shell_line(command),

@@ -65,7 +65,11 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
     }
     network::explain(&context, &mut results);
     super::stranded::correct_fixes(&context, &mut results);
-    super::premises::apply(&context, &mut results);
+    for result in &mut results {
+        if let RuleOutcome::Found(problem, _) = result {
+            cluster.check_premises(&mut problem.steps);
+        }
+    }
     runs::correct_fixes(&context, &mut results);
     errors::quote(&context, &mut results);
     databases::correct_fixes(&context, &mut results);

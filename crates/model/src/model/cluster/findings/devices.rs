@@ -34,8 +34,12 @@ pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 .meaning(format!("The cluster counts {name} as off, but it can still serve and write: turn it off"))
                 .help(Fix::advice(format!("turn {name} off by hand, now")))
         };
-        finding =
-            finding.help(Fix::advice("find out what its fence device has switched, and correct its plug or address"));
+        finding = finding.help(Fix::advice("find out what its fence device has switched"));
+        for device in context.cluster.device_states(name).unwrap_or_default() {
+            if device.target.is_tried_first {
+                finding = finding.help(device.target.correction());
+            }
+        }
         if is_member {
             finding = finding.help(fix!["then: ", argv!["stonith_admin", "--cleanup", "--history", name]]);
         }

@@ -14,7 +14,7 @@ use crate::model::tools::pacemaker::quotations::{AgentSubject, LogKey, RunEnd};
 use crate::model::tools::pacemaker::resource::{Primitive, Role};
 use crate::model::tools::pacemaker::restrictions::Restriction;
 use crate::model::tools::pacemaker::status::{FenceEvent, FenceStatus, PacemakerStatus};
-use crate::model::values::fixes::{Fix, Remedy, argv, fix};
+use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix};
 use crate::model::values::ids::NodeName;
 
 pub const ADD_FENCE_DEVICE: &str = "configure a fence device for each node; check: stonith_admin --list-registered";
@@ -173,13 +173,12 @@ fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
 
 /// The fix if the cluster cannot fence a node, one step per line.
 pub fn manual_fencing_steps(node: &NodeName) -> [Fix; 3] {
+    let fails = Premise::FencingFails(node.clone());
+    let retry = Fix::either(Remedy::Fence(node.clone()), argv!["stonith_admin", "--reboot", node]);
     [
-        fix!["if fencing fails, find the cause: ", argv!["stonith_admin", "--history", node, "--verbose"]],
-        fix!["then retry: ", Fix::either(Remedy::Fence(node.clone()), argv!["stonith_admin", "--reboot", node])],
-        fix![
-            format!("only if {node} is powered off (otherwise you risk data corruption): "),
-            Fix::either(Remedy::ConfirmOff(node.clone()), argv!["stonith_admin", "--confirm", node])
-        ],
+        fix!["find the cause: ", argv!["stonith_admin", "--history", node, "--verbose"]].assuming(fails.clone()),
+        fix!["then retry: ", retry].implying(fails),
+        Fix::confirm_off(node).assuming(Premise::NodeIsOff(node.clone())),
     ]
 }
 

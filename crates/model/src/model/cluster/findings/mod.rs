@@ -61,7 +61,6 @@ mod operations;
 pub(in crate::model) mod outline;
 mod owners;
 pub mod placement;
-mod premises;
 mod programs;
 mod quorum;
 mod readiness;

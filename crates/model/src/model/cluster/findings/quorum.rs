@@ -17,7 +17,7 @@ use crate::model::reports::view::Stamped;
 use crate::model::state::Partition;
 use crate::model::tools::corosync::{QuorumStatus, Voter};
 use crate::model::tools::pacemaker::status::Dc;
-use crate::model::values::fixes::{Fix, Remedy, argv, fix};
+use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix};
 use crate::model::values::ids::{NodeName, RingId};
 use crate::wire::NodeKey;
 
@@ -162,8 +162,8 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         Some((key, stamped))
     });
     let Some((key, stamped)) = report else {
-        let finding =
-            critical(Rule::NoQuorum, Topic::Cluster, format!("no quorum: {effect}")).help(Fix::start_missing_nodes());
+        let finding = critical(Rule::NoQuorum, Topic::Cluster, format!("no quorum: {effect}"))
+            .help(Fix::start_missing_nodes().implying(Premise::NodeIsStopped));
         return vec![raise(context.with_status_evidence(finding, "DC with_quorum=false"))];
     };
     let quorum = &stamped.value;
@@ -179,9 +179,9 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             .help(if context.has_other_corosync_files() {
                 Fix::advice(COPY_COROSYNC_FILES)
             } else {
-                fix!["start the missing nodes: ", Remedy::StartCluster]
+                fix!["start the missing nodes: ", Remedy::StartCluster].implying(Premise::NodeIsStopped)
             })
-            .help(fix!["only if they are dead: ", Remedy::Survive]);
+            .help(Fix::from(Remedy::Survive).assuming(Premise::NodesAreDead));
         return vec![raise(finding)];
     }
     let votes = match (quorum.total_votes, quorum.quorum) {
@@ -258,7 +258,7 @@ fn regain_votes(context: &RuleContext<'_>) -> Fix {
     {
         drop_votes(context)
     } else {
-        Fix::start_missing_nodes()
+        Fix::start_missing_nodes().implying(Premise::NodeIsStopped)
     }
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::call::{CallFlaw, FixedPlug, HOST_ARGUMENT};
 use super::identity::MachineIdentity;
 use super::platforms::PlatformLimit;
-use crate::model::values::fixes::{Fix, Remedy, argv, fix, shell};
+use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix, shell};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::state_macros::states;
 use crate::wire::{Argv, without_domain};
@@ -264,6 +264,11 @@ impl DeviceTarget {
             || (!self.plugs.is_empty() && self.plugs.iter().all(|plug| own.contains(&plug)))
     }
 
+    /// Whether only its node reports its plug or its address as its own. Unlike a name, that counts after a refutation too.
+    pub(crate) fn selects_reported_machine(&self, identities: &Identities) -> bool {
+        self.flaw.is_none() && Self { plug_name: PlugName::Nothing, ..self.clone() }.names_its_node(identities)
+    }
+
     /// Whether a run or the operator has stored that it switches its present machine.
     pub fn is_recorded(&self) -> bool {
         self.stored.verified.as_ref().is_some_and(|machine| *machine == self.machine())
@@ -380,10 +385,12 @@ impl DeviceTarget {
         } else {
             Fix::advice("then test it by hand; the fencing board has the command that stores the result")
         };
-        [
-            Fix::advice(format!("correct the plug or address of {}, which is now {}", self.id, self.machine())),
-            verification,
-        ]
+        [self.correction(), verification]
+    }
+
+    pub(crate) fn correction(&self) -> Fix {
+        Fix::advice(format!("correct the plug or address of {}, which is now {}", self.id, self.machine()))
+            .assuming(Premise::PlugIsWrong { device: self.id.clone(), node: self.node.clone() })
     }
 
     pub fn fix_after_refutation(&self) -> Fix {

@@ -40,6 +40,10 @@ impl Fix {
         self.after_repair(Remedy::Logs(ResourceId::new(node)))
     }
 
+    pub(crate) fn confirm_off(node: &NodeName) -> Self {
+        Self::either(Remedy::ConfirmOff(node.clone()), argv!["stonith_admin", "--confirm", node])
+    }
+
     pub(crate) fn end_standby(node: &NodeName) -> Self {
         Self::either(Remedy::Online(node.clone()), argv!["crm_standby", "-N", node, "-D"])
     }

@@ -1,18 +1,35 @@
-//! What a fix assumes of the cluster. `cluster/findings/premises.rs` checks that.
+//! What a fix assumes of the cluster. `cluster/premises.rs` checks that.
 
-use crate::model::values::ids::DrbdName;
+use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Premise {
     /// A node with a copy of this resource is away, or not connected.
     CopyIsAway(DrbdName),
+    /// Some member does not run Pacemaker.
+    NodeIsStopped,
+    /// The members that are missing have stopped for good.
+    NodesAreDead,
+    NodeIsOff(NodeName),
+    /// The cluster does not get this node fenced by itself.
+    FencingFails(NodeName),
+    /// The plug or the address of the device selects a machine other than that of the node.
+    PlugIsWrong {
+        device: ResourceId,
+        node: NodeName,
+    },
 }
 
 impl Premise {
-    /// The words before a fix whose premise is unknown.
-    pub(crate) fn condition(&self) -> String {
+    /// The words before a fix, unless its premise is known to hold.
+    pub(super) fn condition(&self) -> String {
         match self {
             Self::CopyIsAway(name) => format!("if a copy of {name} is missing: "),
+            Self::NodeIsStopped => "if a node is stopped: ".to_owned(),
+            Self::NodesAreDead => "only if they are dead: ".to_owned(),
+            Self::NodeIsOff(node) => format!("only if {node} is powered off (otherwise you risk data corruption): "),
+            Self::FencingFails(_) => "if fencing fails, ".to_owned(),
+            Self::PlugIsWrong { .. } => "if it selects another machine, ".to_owned(),
         }
     }
 }
