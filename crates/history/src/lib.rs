@@ -135,6 +135,7 @@ pub struct History {
     documents: documents::Documents,
     changes: Vec<crate::model::cluster::open_incident::PastChange>,
     last_worked: open::LastWorked,
+    starts: Vec<crate::model::cluster::open_incident::PastStart>,
     courses: totals::ServiceCourses,
     zone: TimeZone,
     /// How far the nodes' clock, which all its times are on, is ahead of this host's, in microseconds.
@@ -199,6 +200,7 @@ impl History {
             states: Vec::new(),
             changes: core::mem::take(&mut timeline.changes),
             last_worked: open::LastWorked::of(&timeline.occurrences),
+            starts: open::last_starts(&timeline),
             documents: core::mem::take(&mut records.documents),
             zone,
             ahead: timeline.ahead,

@@ -6,8 +6,12 @@ use std::sync::Arc;
 
 use super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind};
 use super::story::{Incident, IncidentKind, Redundancy};
+use super::timeline::Timeline;
+use super::warnings::lines_of_stack;
 use super::{History, period};
-use crate::model::cluster::open_incident::{PastFailure, PastIncident, PastIncidents, PastLine};
+use crate::model::cluster::open_incident::{
+    PastFailure, PastFault, PastIncident, PastIncidents, PastLine, PastStart, START_UP,
+};
 use crate::model::units::millis;
 use crate::model::{Failure, NodeName, ResourceId, Text};
 use crate::observe::read_cib;
@@ -20,6 +24,9 @@ const NOT_RUNNING: u32 = 7;
 
 /// A start after which its resource fails on that node within this time does not show that it works.
 const PROBATION: Duration = Duration::from_mins(2);
+
+/// For how long Corosync runs before Pacemaker starts.
+const COROSYNC_FIRST: Duration = Duration::from_secs(5);
 
 /// When each resource and each fence device has last worked.
 #[derive(Debug, Default)]
@@ -48,6 +55,22 @@ impl LastWorked {
         }
         found
     }
+}
+
+/// The last start of Pacemaker on each node, with what its stack has logged then.
+pub(super) fn last_starts(timeline: &Timeline) -> Vec<PastStart> {
+    let mut last: BTreeMap<&NodeName, Stamp> = BTreeMap::new();
+    for occurrence in &timeline.occurrences {
+        if let OccurrenceKind::Node(node, NodeNews::Started) = &occurrence.what {
+            last.insert(node, occurrence.at);
+        }
+    }
+    let mut starts = Vec::new();
+    for (node, at) in last {
+        let lines = lines_of_stack(&timeline.warnings, node, &(at.before(COROSYNC_FIRST)..=at + START_UP));
+        starts.push(PastStart { node: node.clone(), at, lines });
+    }
+    starts
 }
 
 impl Incident {
@@ -148,6 +171,25 @@ impl History {
             changes: self.changes.clone(),
             started: self.last_worked.started.clone(),
             fenced_with: self.last_worked.fenced_with.clone(),
+            starts: self.starts.clone(),
+            faults_since_sync: self.faults_since_sync(),
         }
+    }
+
+    fn faults_since_sync(&self) -> Vec<PastFault> {
+        use IncidentKind::{AllNodesLost, ClusterSplit, DaemonFailed, DiskFailed, NodeLost, ReplicationLost};
+        let mut faults = Vec::new();
+        for incident in &self.incidents {
+            let kind = incident.cause.kind;
+            if matches!(incident.redundancy, Redundancy::Back(_)) {
+                faults.clear();
+            } else if matches!(
+                kind,
+                NodeLost | AllNodesLost | ClusterSplit | DaemonFailed | ReplicationLost | DiskFailed
+            ) {
+                faults.push(PastFault { at: incident.began, description: incident.cause.text().into() });
+            }
+        }
+        faults
     }
 }

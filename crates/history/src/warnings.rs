@@ -11,6 +11,8 @@ use hatui_parsers::history::meaning::{LogWarning, TroubleTopic, WarningKind};
 use super::TimeSpan;
 use super::occurrence::RecordName;
 use super::story::{Incident, IncidentKind, Sentence};
+use crate::model::cluster::open_incident::PastLine;
+use crate::model::tools::pacemaker::quotations::LoggedLine;
 use crate::model::{NodeName, Text};
 use crate::observe::messages::{MOST_READ, first_characters, public_message, shape};
 use crate::wire::Stamp;
@@ -188,6 +190,25 @@ pub(super) fn distribute(
     // The scheduler logs a failure again in each run, until the cleanup.
     others.retain(|warning| warning.kind != WarningKind::Echo || !explained.contains(&warning.shape()));
     fold(others)
+}
+
+/// What the cluster stack of a node has logged in a period, each message once. Agents and the kernel are no part of it.
+pub(super) fn lines_of_stack(
+    warnings: &[LoggedWarning],
+    node: &NodeName,
+    period: &RangeInclusive<Stamp>,
+) -> Vec<PastLine> {
+    let is_of_stack = |warning: &LoggedWarning| warning.program != "kernel" && !warning.program.ends_with(')');
+    let own = warnings.iter().filter(|one| period.contains(&one.at) && one.source.node == *node && is_of_stack(one));
+    let mut folded = fold(own.filter(|warning| warning.kind != WarningKind::Echo).collect());
+    folded.truncate(MOST_MESSAGES);
+    folded.sort_by_key(|warning| warning.first);
+    let mut lines = Vec::new();
+    for warning in folded {
+        let line = LoggedLine::of_daemon(&warning.program, warning.level == WarningLevel::Error, &warning.text);
+        lines.push(PastLine { at: warning.first, node: node.clone(), line });
+    }
+    lines
 }
 
 /// The positions of the incidents, by their times.

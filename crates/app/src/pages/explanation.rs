@@ -28,7 +28,8 @@ pub fn entry_line(context: &PageContext<'_>, explanation: &IncidentExplanation, 
         EntryKind::Suspect | EntryKind::Finding => (Tone::Plain, "also: "),
         EntryKind::LastChange => (Tone::Plain, "last change: "),
         EntryKind::Consequence => (Tone::Plain, "follows: "),
-        EntryKind::Owner
+        EntryKind::Earlier
+        | EntryKind::Owner
         | EntryKind::Difference
         | EntryKind::ChangedFile
         | EntryKind::Logged

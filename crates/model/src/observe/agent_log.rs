@@ -12,7 +12,9 @@ use crate::model::Text;
 use crate::model::cluster::fencing::reason::FenceDecision;
 use crate::model::cluster::quotations::AgentLog;
 use crate::model::tools::chain::ProgramLog;
-use crate::model::tools::pacemaker::quotations::{AgentRun, AgentSubject, LineWeight, LoggedLine, RunEnd};
+use crate::model::tools::pacemaker::quotations::{
+    AgentRun, AgentSubject, ERROR_OUTPUT, LineWeight, LoggedLine, RunEnd,
+};
 use crate::wire::{Argv, Stamp};
 
 const DENIED_MARK: &str = "@hatui-denied\n";
@@ -73,7 +75,7 @@ pub(super) fn line(entry: &Entry<'_>) -> Option<LoggedLine> {
     let reason = text.strip_prefix("ocf-exit-reason:");
     let (shown, weight) = reason.map_or_else(|| (text, weight(entry)), |reason| (reason, LineWeight::Error));
     (!shown.is_empty()).then(|| LoggedLine {
-        writer: Text::new(if entry.program.is_empty() { "stderr" } else { entry.program }),
+        writer: Text::new(if entry.program.is_empty() { ERROR_OUTPUT } else { entry.program }),
         text: public_message(shown),
         shape: shape("", shown),
         weight,

@@ -6,6 +6,9 @@ use crate::model::Text;
 pub const MOST_READ: usize = 1000;
 const MOST_SHOWN: usize = 240;
 
+/// So many of them are from the end of a longer message.
+const END_SHOWN: usize = 100;
+
 /// What is equal in the repetitions of a message: all but times, sizes, sequence numbers and process ids.
 pub fn shape(program: &str, text: &str) -> String {
     // The numbers of this list are hexadecimal, so they can look like names.
@@ -36,8 +39,8 @@ pub fn first_characters(text: &str, most: usize) -> &str {
 }
 
 /// A message of any wording, without secrets. Pacemaker quotes the CIB in errors, so the message ends where XML begins.
-pub fn public_message(message: &str) -> Text {
-    let message = first_characters(message, MOST_READ);
+pub fn public_message(whole: &str) -> Text {
+    let message = first_characters(whole, MOST_READ);
     let first_value = message.find("=\"").filter(|value| message.find('<').is_some_and(|tag| tag < *value));
     let end = [first_value, message.find("value=\""), message.find("value='"), message.find("@value=")]
         .into_iter()
@@ -45,6 +48,25 @@ pub fn public_message(message: &str) -> Text {
         .min();
     let prose = end.and_then(|end| message.get(..end)).unwrap_or(message);
     let cleaned = Text::foreign(&prose.split_whitespace().collect::<Vec<_>>().join(" "));
-    let shown = first_characters(&cleaned, MOST_SHOWN);
-    if end.is_some() || shown.len() < cleaned.len() { Text::from(format!("{shown}…")) } else { cleaned }
+    let surplus = cleaned.chars().count().saturating_sub(MOST_SHOWN);
+    let mark = if end.is_some() || message.len() < whole.len() { "…" } else { "" };
+    if surplus == 0 {
+        return if mark.is_empty() { cleaned } else { Text::from(format!("{cleaned}{mark}")) };
+    }
+    // A message ends with its reason.
+    let start = first_characters(&cleaned, MOST_SHOWN - END_SHOWN);
+    let rest: String = cleaned.chars().skip(MOST_SHOWN - END_SHOWN + surplus).collect();
+    Text::from(format!("{start}…{rest}{mark}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_message_keeps_its_reason() {
+        let shown = public_message(&format!("cannot open {}: No such file", "/folder".repeat(60)));
+        assert!(shown.starts_with("cannot open /folder") && shown.ends_with("/folder: No such file"), "{shown}");
+        assert_eq!(shown.chars().count(), MOST_SHOWN + 1);
+    }
 }

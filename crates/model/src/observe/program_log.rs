@@ -7,6 +7,7 @@ use hatui_parsers::log::{Entry, When};
 use super::agent_log::line;
 use crate::model::Text;
 use crate::model::tools::pacemaker::program_lines::{ProgramLine, ProgramLines};
+use crate::model::tools::pacemaker::quotations::weigh_continuations;
 
 const DAY_S: u64 = 86_400;
 
@@ -71,6 +72,7 @@ pub(super) fn read(output: &str) -> Option<ProgramLines> {
         lines.extend(undated.iter().take(20).filter_map(|text| dated(writer, text, epoch)));
     }
     lines.reverse();
+    weigh_continuations(lines.iter_mut().map(|own| &mut own.line));
     Some(ProgramLines { path: Text::foreign(path), has_times: later.is_some(), lines })
 }
 

@@ -17,6 +17,9 @@ use crate::wire::Stamp;
 /// By how much the status and a log can differ in the time of one failure, beyond the time that its operation took.
 const SAME_MOMENT: Duration = Duration::from_secs(3);
 
+/// For so long after the start of Pacemaker, a line belongs to that start.
+pub const START_UP: Duration = Duration::from_mins(1);
+
 /// For so long, a running operation counts as progress.
 const YOUNG_OPERATION: Duration = Duration::from_secs(15);
 
@@ -35,6 +38,24 @@ pub struct PastIncidents {
     pub started: BTreeMap<Text, Stamp>,
     /// The last fencing that each device has carried out.
     pub fenced_with: BTreeMap<Text, Stamp>,
+    /// The last start of Pacemaker on each node.
+    pub starts: Vec<PastStart>,
+    /// The faults of nodes, daemons and links since the copies were last seen to be in sync, oldest first.
+    pub faults_since_sync: Vec<PastFault>,
+}
+
+#[derive(Debug, Clone)]
+pub struct PastStart {
+    pub node: NodeName,
+    pub at: Stamp,
+    /// The warnings and errors of the stack at that time.
+    pub lines: Vec<PastLine>,
+}
+
+#[derive(Debug, Clone)]
+pub struct PastFault {
+    pub at: Stamp,
+    pub description: Text,
 }
 
 #[derive(Debug, Clone)]
@@ -87,7 +108,7 @@ pub struct PastFailure {
     pub is_repaired: bool,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct PastLine {
     pub at: Stamp,
     pub node: NodeName,
@@ -121,10 +142,13 @@ impl PastIncident {
 impl Cluster {
     /// When the newest trouble began; `None`: there is none.
     pub fn newest_trouble(&self) -> Option<Stamp> {
-        let troubles = self
-            .counted_findings()
-            .filter(|problem| problem.rule.opens_incident(problem.severity) && !self.is_recorded());
-        troubles.map(|finding| finding.since).max()
+        // Only the records tell a new cluster from one that has lost its configuration.
+        let is_empty = self.state().status.as_ref().is_some_and(|status| status.resources.is_empty());
+        let troubles = self.counted_findings().filter(|problem| {
+            problem.rule.opens_incident(problem.severity)
+                || (is_empty && matches!(problem.rule, Rule::NoFenceDevice | Rule::TwoWithoutFencing))
+        });
+        troubles.filter(|_| !self.is_recorded()).map(|finding| finding.since).max()
     }
 
     /// Whether one status shows a move or a first recovery under way: operations run, none is old, and nothing has happened twice.

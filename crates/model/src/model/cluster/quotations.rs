@@ -8,7 +8,7 @@ use crate::model::tools::pacemaker::quotations::{AgentRun, AgentSubject, LineWei
 use crate::model::tools::pacemaker::status::Failure;
 use crate::model::values::ids::NodeName;
 use crate::model::values::text::Text;
-use crate::wire::Stamp;
+use crate::wire::{NodeKey, Stamp};
 
 /// What one node has logged about one subject.
 #[derive(Debug, Clone, Default)]
@@ -41,6 +41,11 @@ impl Cluster {
         let reason = self.with_exit_reason(failure).reason;
         lines.retain(|line| reason.as_ref().is_none_or(|reason| !reason.contains(line.text.as_str())));
         lines
+    }
+
+    /// A quotation from the records can be of a node that hatui does not reach.
+    pub(crate) fn key_for_quotes(&self, node: &NodeName) -> NodeKey {
+        self.state().node(node).and_then(|row| row.key.clone()).unwrap_or_else(|| NodeKey::new(node.as_str()))
     }
 
     pub fn log_key(&self, failure: &Failure) -> LogKey {

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use crate::model::tools::pacemaker::quotations::{LineWeight, LoggedLine};
+use crate::model::tools::pacemaker::quotations::LoggedLine;
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
@@ -38,10 +38,8 @@ impl LoggedError {
     }
 
     pub(in crate::model) fn line(&self) -> LoggedLine {
-        let (level, weight) =
-            if self.is_error { ("error", LineWeight::Error) } else { ("warning", LineWeight::Warning) };
         let times = if self.epochs.len() > 1 { format!(" ({} times)", self.epochs.len()) } else { String::new() };
-        LoggedLine::new(&self.program, &format!("{level}: {}{times}", self.text), weight)
+        LoggedLine::of_daemon(&self.program, self.is_error, &format!("{}{times}", self.text))
     }
 
     /// The resource, if its agent has logged this.

@@ -30,6 +30,8 @@ states! {
         Cause = "cause",
         /// What began it, by the nodes' records.
         FirstFailure = "first-failure",
+        /// What was logged when a state began in which no operation has failed.
+        Earlier = "earlier",
         /// The resource whose address or mount point a quoted line names.
         Owner = "owner",
         /// A finding that can cause such a trouble.
@@ -56,7 +58,7 @@ impl EntryKind {
     fn most_at_top(self) -> usize {
         match self {
             Self::Cause | Self::FirstFailure | Self::LastChange | Self::Finding => 1,
-            Self::Owner | Self::Suspect | Self::Difference | Self::ChangedFile | Self::Logged => 2,
+            Self::Earlier | Self::Owner | Self::Suspect | Self::Difference | Self::ChangedFile | Self::Logged => 2,
             Self::Consequence | Self::Background => 0,
         }
     }
@@ -99,7 +101,7 @@ pub enum ExplanationScope {
 }
 
 impl ExplanationEntry {
-    fn new(kind: EntryKind, title: impl Into<Text>) -> Self {
+    pub(super) fn new(kind: EntryKind, title: impl Into<Text>) -> Self {
         let (quotes, further_quotes, steps) = (Vec::new(), Vec::new(), Vec::new());
         Self { kind, title: title.into(), at: None, finding: None, quotes, further_quotes, steps }
     }
@@ -270,6 +272,9 @@ impl<'a> OpenIncident<'a> {
                 steps: Vec::new(),
                 ..entry.quoting(first, FIRST_QUOTES, None)
             });
+        }
+        if self.is_in_headline && !self.problems.iter().any(|own| own.rule.is_failure()) {
+            entries.extend(super::beginning::entries(cluster, self.index, &self.problems, &self.things, self.now));
         }
         entries.extend(self.related_findings());
         let quotes = entries.iter().flat_map(|entry| entry.quotes.iter().chain(&entry.further_quotes));

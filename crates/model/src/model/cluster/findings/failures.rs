@@ -7,7 +7,7 @@ use crate::model::tools::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::tools::pacemaker::status::Failure;
 use crate::model::values::fixes::{Fix, argv, fix};
 use crate::model::values::ids::{NodeName, ResourceId};
-use crate::wire::{NodeKey, Stamp};
+use crate::wire::Stamp;
 
 /// The title of the finding names the first of the failures. `state` is the state of the resource in the status.
 pub(super) fn with_failures(
@@ -64,7 +64,7 @@ pub(super) fn with_failures(
 
 /// Where neither the agent nor a log gives a cause: what was read, and where to look next.
 fn with_search(context: &RuleContext<'_>, mut finding: Finding, failure: &Failure) -> Finding {
-    let has_cause = failure.reason.is_some() || finding.quotes.iter().any(|quote| quote.weight > LineWeight::Closing);
+    let has_cause = failure.reason.is_some() || finding.quotes.iter().any(|quote| quote.weight > LineWeight::Output);
     let log = context.cluster.failure_details().logs.get(&context.cluster.log_key(failure));
     let Some(log) = log.filter(|log| !has_cause && !log.is_denied && log.failure.is_none()) else { return finding };
     let own = log.of_program.as_ref().map_or_else(String::new, |own| format!(" or in {}", own.path));
@@ -85,8 +85,7 @@ pub(super) fn with_quotes(
     at: Stamp,
     lines: Vec<LoggedLine>,
 ) -> Finding {
-    // A quotation from the records can be of a node that hatui does not reach.
-    let key = context.state.node(node).and_then(|row| row.key.clone()).unwrap_or_else(|| NodeKey::new(node.as_str()));
+    let key = context.cluster.key_for_quotes(node);
     for line in lines {
         finding.add_quotes(&key, line.epoch.map_or(at, |epoch| context.cluster.by_clock_of(node, epoch)), [line]);
     }

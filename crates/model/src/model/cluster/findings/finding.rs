@@ -96,6 +96,13 @@ pub struct Quote {
     shape: String,
 }
 
+impl Quote {
+    pub(super) fn new(node: &NodeKey, at: Stamp, line: LoggedLine) -> Self {
+        let evidence = Evidence { node: node.clone(), at, description: line.quote().into() };
+        Self { line: evidence, weight: line.weight, shape: line.shape }
+    }
+}
+
 impl Finding {
     /// A problem without evidence and fix, which begins when it is first found.
     pub(super) fn new(rule: Rule, subject: impl Into<Topic>, severity: Severity, title: impl AsRef<str>) -> Self {
@@ -148,8 +155,7 @@ impl Finding {
     pub(super) fn add_quotes(&mut self, node: &NodeKey, at: Stamp, lines: impl IntoIterator<Item = LoggedLine>) {
         for line in lines {
             if !self.quotes.iter().any(|known| known.shape == line.shape) {
-                let evidence = Evidence { node: node.clone(), at, description: line.quote().into() };
-                self.quotes.push(Quote { line: evidence, weight: line.weight, shape: line.shape });
+                self.quotes.push(Quote::new(node, at, line));
             }
         }
     }
@@ -160,7 +166,8 @@ impl Finding {
 
     /// A routine line or a warning gives way as soon as another one tells of an error. The server's log leaves one line to its agent.
     pub(super) fn telling_quotes(&self, most: usize) -> Vec<&Quote> {
-        let best = self.quotes.iter().map(|quote| quote.weight).max().unwrap_or(LineWeight::Routine);
+        let weights = self.quotes.iter().map(|quote| quote.weight);
+        let best = weights.filter(|weight| *weight != LineWeight::Output).max().unwrap_or(LineWeight::Routine);
         let mut telling: Vec<&Quote> = self.quotes.iter().collect();
         telling.retain(|quote| quote.weight >= best.min(LineWeight::Closing));
         let has_reason = |quote: &Quote| SYSTEM_ERRORS.iter().any(|error| quote.line.description.contains(error));
@@ -168,20 +175,26 @@ impl Finding {
             telling.iter().copied().find(|quote| quote.weight == LineWeight::Error && best == LineWeight::OfProgram);
         let mut numbered: Vec<(usize, &Quote)> = telling.into_iter().enumerate().collect();
         numbered.sort_by_key(|(_, quote)| Reverse((has_reason(quote), Some(*quote) == of_agent, quote.weight)));
-        // A log can begin with an earlier trouble, so its last line has a place too.
-        let last =
-            numbered.iter().copied().filter(|(_, quote)| quote.weight == best).max_by_key(|(position, _)| *position);
+        // A log can begin with an earlier trouble, and a message ends with its reason. So the last line of its source has a place too.
+        let is_of_best_source = |quote: &Quote| match numbered.first() {
+            _ if best == LineWeight::OfProgram => quote.weight == best,
+            Some((_, first)) => {
+                quote.weight > LineWeight::Closing
+                    && (&quote.line.node, quote.line.at) == (&first.line.node, first.line.at)
+            }
+            None => false,
+        };
+        let last = numbered.iter().copied().filter(|(_, quote)| is_of_best_source(quote));
+        let last = last.max_by_key(|(position, _)| *position);
         numbered.truncate(most);
-        if let Some((weakest, last)) = numbered.last_mut().zip(last)
+        if let Some(last) = last.filter(|last| !numbered.contains(last))
+            && let Some(weakest) = numbered.last_mut()
             && !has_reason(weakest.1)
             && Some(weakest.1) != of_agent
-            && best == LineWeight::OfProgram
-            && weakest.0 < last.0
         {
             *weakest = last;
         }
         numbered.sort_by_key(|(position, _)| *position);
-        numbered.dedup_by_key(|(position, _)| *position);
         numbered.into_iter().map(|(_, quote)| quote).collect()
     }
 

@@ -27,6 +27,7 @@ use crate::model::values::state_macros::states;
 use crate::model::values::text::Text;
 use crate::wire::Stamp;
 
+mod beginning;
 mod causes;
 mod checks;
 mod config;

@@ -55,7 +55,7 @@ rules! {
     ClusterDown          "cluster-down"           -        0     NoStack  -     -        -       Stack    Always -        Always   -         Own(feeds::no_status);
     WithoutPacemaker     "without-pacemaker"      -        0     NoStack  -     -        -       Stack    -      -        -        -         With(Rule::ClusterDown);
     Blind                "blind"                  -        case  -        -     -        -       -        Always -        -        -         With(Rule::ClusterDown);
-    CibDiscarded         "cib-discarded"          Status   0     -        -     -        -       -        -      Services -        -         Own(discarded_cib::check);
+    CibDiscarded         "cib-discarded"          Status   0     -        -     -        -       -        -      Services Always   -         Own(discarded_cib::check);
     NotReset             "not-reset"              Status   case  -        -     -        -       -        -      -        -        -         Own(devices::not_reset);
     FenceRefuted         "fence-refuted"          Status   0     Standing -     -        -       -        -      -        -        Fencing   Own(devices::stored);
     LinkOnLoopback       "link-on-loopback"       Links    0     -        -     -        -       -        -      -        -        NoJoin    Own(links::on_loopback);
@@ -67,9 +67,9 @@ rules! {
     Survived             "survived"               Status   0     -        -     -        -       -        -      -        -        -         Own(survival::survived);
     RunInProgress        "run-in-progress"        Status   0     -        -     -        -       -        -      -        -        -         Own(runs::marked);
     CompletionUnfinished "completion-unfinished"  Status   0     -        -     -        -       -        -      -        -        -         SETUP;
-    DrbdSplitBrain       "drbd-split-brain"       Drbd     case  -        -     -        -       -        -      -        -        -         Own(replication::replication);
-    DrbdStandalone       "drbd-standalone"        Drbd     case  -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
-    DrbdTwoPrimaries     "drbd-two-primaries"     Drbd     0     -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
+    DrbdSplitBrain       "drbd-split-brain"       Drbd     case  -        -     -        -       -        -      -        Always   -         Own(replication::replication);
+    DrbdStandalone       "drbd-standalone"        Drbd     case  -        -     -        -       -        -      -        Always   -         With(Rule::DrbdSplitBrain);
+    DrbdTwoPrimaries     "drbd-two-primaries"     Drbd     0     -        -     -        -       -        -      -        Always   -         With(Rule::DrbdSplitBrain);
     DrbdLastPrimary      "drbd-last-primary"      Drbd     0     -        -     -        Passing -        -      -        -        -         With(Rule::DrbdSplitBrain);
     CommitsHang          "commits-hang"           Status   0     -        -     -        -       -        -      Services -        -         Own(databases::copies);
     CopyAwaited          "copy-awaited"           Status   0     -        -     -        -       -        -      Copies   -        -         With(Rule::CommitsHang);
@@ -113,7 +113,7 @@ rules! {
     ResourceUnmanaged    "resource-unmanaged"     Status   0     -        -     -        -       -        -      -        -        -         With(Rule::ResourceTwice);
     DrbdSuspended        "drbd-suspended"         Drbd     case  -        -     -        Passing -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdNeverSynced      "drbd-never-synced"      Drbd     0     -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
-    DrbdNoGoodCopy       "drbd-no-good-copy"      Drbd     case  -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);
+    DrbdNoGoodCopy       "drbd-no-good-copy"      Drbd     case  -        -     -        -       -        -      -        Always   -         With(Rule::DrbdSplitBrain);
     DrbdDiskless         "drbd-diskless"          Drbd     case  -        -     -        -       -        -      -        Always   -         With(Rule::DrbdSplitBrain);
     DrbdInconsistent     "drbd-inconsistent"      Drbd     case  -        -     -        Passing -        -      -        -        -         With(Rule::DrbdSplitBrain);
     DrbdNoQuorum         "drbd-no-quorum"         Drbd     0     -        -     -        -       -        -      -        -        -         With(Rule::DrbdSplitBrain);

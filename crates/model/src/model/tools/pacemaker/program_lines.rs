@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::quotations::{LineWeight, LoggedLine, MOST_LINES};
+use super::quotations::{LineWeight, LoggedLine, MOST_LINES, heaviest};
 use super::status::Failure;
 use crate::model::values::text::Text;
 
@@ -80,6 +80,7 @@ impl ProgramLines {
 
 fn quotation(lines: &[&ProgramLine], weight: LineWeight) -> Vec<LoggedLine> {
     let mut known = BTreeSet::new();
-    let new = lines.iter().filter(|own| known.insert(own.line.shape.as_str())).take(MOST_LINES);
-    new.map(|own| LoggedLine { weight, epoch: Some(own.epoch), ..own.line.clone() }).collect()
+    let new = lines.iter().filter(|own| known.insert(own.line.shape.as_str()));
+    let dated = new.map(|own| LoggedLine { weight, epoch: Some(own.epoch), ..own.line.clone() });
+    heaviest(dated.collect(), MOST_LINES, |line| line.weight)
 }

@@ -7,6 +7,9 @@ use std::collections::BTreeSet;
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::text::Text;
 
+/// The writer of what the commands of an agent print.
+pub(crate) const ERROR_OUTPUT: &str = "stderr";
+
 /// The most lines of a run, and of a program's log.
 pub(super) const MOST_LINES: usize = 10;
 
@@ -62,6 +65,8 @@ pub enum LineWeight {
     Warning,
     /// It follows any failure.
     Closing,
+    /// What a command of the agent has printed, in no words of an error.
+    Output,
     /// How the process ended, or which assertion or dependency failed.
     OfSystemd,
     Complaint,
@@ -75,6 +80,12 @@ impl LoggedLine {
         Self { writer: Text::new(writer), text: Text::new(text), shape: text.to_owned(), weight, epoch: None }
     }
 
+    /// `is_error`: otherwise it is a warning.
+    pub fn of_daemon(daemon: &str, is_error: bool, text: &str) -> Self {
+        let (level, weight) = if is_error { ("error", LineWeight::Error) } else { ("warning", LineWeight::Warning) };
+        Self::new(daemon, &format!("{level}: {text}"), weight)
+    }
+
     /// `mysql(db): no such file`.
     pub fn quote(&self) -> String {
         format!("{}: {}", self.writer, self.text)
@@ -82,12 +93,28 @@ impl LoggedLine {
 }
 
 /// At most `most` of some lines, in their order: the heaviest, and of equal ones the first, because later errors follow from it.
+/// The last that tells anything has a place too, because a message of several lines ends with its reason.
 pub fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> LineWeight) -> Vec<T> {
+    let last = lines.iter().rposition(|line| weight(line) > LineWeight::Closing);
     let mut numbered: Vec<_> = lines.into_iter().enumerate().collect();
     numbered.sort_by_cached_key(|(_, line)| core::cmp::Reverse(weight(line)));
+    if let Some(rank) = numbered.iter().position(|(position, _)| Some(*position) == last)
+        && (2..=rank).contains(&most)
+    {
+        numbered.swap(most - 1, rank);
+    }
     numbered.truncate(most);
     numbered.sort_by_key(|(position, _)| *position);
     numbered.into_iter().map(|(_, line)| line).collect()
+}
+
+/// A line that ends with a colon only announces the next one, which therefore weighs as much.
+pub(crate) fn weigh_continuations<'a>(lines: impl IntoIterator<Item = &'a mut LoggedLine>) {
+    let mut announced = LineWeight::Routine;
+    for line in lines {
+        line.weight = line.weight.max(announced);
+        announced = if line.text.ends_with(':') { line.weight } else { LineWeight::Routine };
+    }
 }
 
 impl AgentRun {
@@ -98,8 +125,12 @@ impl AgentRun {
             good.lines.iter().filter(|line| good.task == self.task || line.weight == LineWeight::Routine)
         });
         let mut known: BTreeSet<&str> = usual.map(|line| line.shape.as_str()).collect();
-        let lines = self.lines.iter().filter(|line| known.insert(&line.shape)).cloned();
-        heaviest(lines.collect(), MOST_LINES, |line| line.weight)
+        let mut lines: Vec<LoggedLine> = self.lines.iter().filter(|line| known.insert(&line.shape)).cloned().collect();
+        for line in lines.iter_mut().filter(|line| line.weight == LineWeight::Routine && line.writer == ERROR_OUTPUT) {
+            line.weight = LineWeight::Output;
+        }
+        weigh_continuations(&mut lines);
+        heaviest(lines, MOST_LINES, |line| line.weight)
     }
 }
 
