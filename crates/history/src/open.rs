@@ -89,17 +89,10 @@ impl Incident {
             exec_ms: Some(millis(occurrence.at.since(began))),
         };
         let (description, at) = (occurrence.sentence().text, occurrence.at);
-        self.keep_failure(PastFailure { failure, description, began, ended: at, last: at, is_repaired: false });
-    }
-
-    pub(super) fn keep_failure(&mut self, new: PastFailure) {
-        let is_alike =
-            |own: &&mut PastFailure| own.failure.key() == new.failure.key() && own.failure.task == new.failure.task;
-        if let Some(known) = self.failures.iter_mut().find(is_alike) {
-            (known.last, known.is_repaired) = (new.last, new.is_repaired);
-        } else if self.failures.len() < MOST_FAILURES {
-            self.failures.push(new);
-        }
+        keep_failure(
+            &mut self.failures,
+            PastFailure { failure, description, began, ended: at, last: at, is_repaired: false },
+        );
     }
 
     fn in_short(&self) -> PastIncident {
@@ -128,6 +121,43 @@ impl Incident {
                 .map(NodeName::new),
             down: open.map(|downtime| ResourceId::new(&downtime.service)).collect(),
         }
+    }
+}
+
+/// A node that returns from its fencing, and fails in the same way, is still in one incident, although its service has run meanwhile.
+fn join_loops(incidents: impl Iterator<Item = PastIncident>) -> Vec<PastIncident> {
+    let mut all: Vec<PastIncident> = Vec::new();
+    for next in incidents {
+        let repeats = |earlier: &PastIncident| {
+            let first = next.failures.first().map(|first| first.failure.key());
+            earlier.fencing_failures().any(|past| Some(past.failure.key()) == first)
+        };
+        let Some(position) = all.iter().rposition(repeats) else {
+            all.push(next);
+            continue;
+        };
+        let mut joined = all.remove(position);
+        for failure in next.failures {
+            keep_failure(&mut joined.failures, failure);
+        }
+        if joined.quotes.is_empty() {
+            joined.quotes = next.quotes;
+        }
+        joined.returned.retain(|node| !next.fenced.contains(node));
+        joined.returned.extend(next.returned);
+        joined.fenced.extend(next.fenced);
+        all.push(PastIncident { down: next.down, missing_node: next.missing_node, ..joined });
+    }
+    all
+}
+
+pub(super) fn keep_failure(failures: &mut Vec<PastFailure>, new: PastFailure) {
+    let is_alike =
+        |own: &&mut PastFailure| own.failure.key() == new.failure.key() && own.failure.task == new.failure.task;
+    if let Some(known) = failures.iter_mut().find(is_alike) {
+        (known.last, known.is_repaired) = (new.last, new.is_repaired);
+    } else if failures.len() < MOST_FAILURES {
+        failures.push(new);
     }
 }
 
@@ -165,7 +195,7 @@ impl History {
         let last = self.states.iter().rfind(|state| state.has_configuration);
         let cib = last.and_then(|state| read_cib(self.documents.text(&state.document).as_bytes()).ok());
         PastIncidents {
-            all: self.incidents.iter().map(Incident::in_short).collect(),
+            all: join_loops(self.incidents.iter().map(Incident::in_short)),
             unread: self.unread.first().map(|why| format!("history incomplete: {why}").into()),
             last_cib: cib.map(Arc::new),
             changes: self.changes.clone(),

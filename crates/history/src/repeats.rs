@@ -44,7 +44,7 @@ fn joined(mut first: Incident, mut next: Incident) -> Incident {
     first.returned.append(&mut next.returned);
     first.fenced.append(&mut next.fenced);
     for failure in next.failures {
-        first.keep_failure(failure);
+        super::open::keep_failure(&mut first.failures, failure);
     }
     first.has_open_plan |= next.has_open_plan;
     if next.redundancy != Redundancy::Kept {

@@ -352,7 +352,9 @@ impl EquipmentQuery {
         for troubled in &self.troubled_nodes {
             let earlier = &inspection.troubles;
             let comparison = TroubleComparison::of(troubled.clone(), earlier, &self.needs, &self.equipments(), cluster);
-            inspection.troubles.extend(comparison);
+            // A node that is fenced for its failure sends no report, and still has its fault.
+            let known = cluster.readiness().inspection.troubles.iter().find(|known| known.troubled == *troubled);
+            inspection.troubles.extend(comparison.or_else(|| known.cloned()));
         }
         if let Some(recorded) = self.document.as_ref().filter(|_| cluster.whole_cib().is_none()) {
             inspection.chains.program_logs = program_logs(recorded.configuration(), &inspection.hosts);

@@ -163,8 +163,7 @@ impl FailureQuery {
             is_current || request.run.is_some()
         });
         // The lines of an operation that hangs stay while they are read again.
-        let logs = wanted.iter().map(|new| new.key.clone()).collect();
-        context.cluster.observe_answer(QueryAnswer::LogsInUse { logs, journals: self.logs.keys().cloned().collect() });
+        context.cluster.observe_answer(QueryAnswer::LogsInUse(wanted.iter().map(|new| new.key.clone()).collect()));
 
         for wanted in wanted {
             if !self.logs.contains_key(&wanted.key)

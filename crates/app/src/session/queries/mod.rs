@@ -21,7 +21,6 @@ mod verify;
 mod why;
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use super::context::SessionContext;
 use super::runs::CommandResult;
@@ -215,9 +214,7 @@ impl Session {
         }
         let unread =
             |why| PastIncidents { unread: Some(format!("history not read: {why}").into()), ..PastIncidents::default() };
-        self.context
-            .cluster
-            .observe_answer(QueryAnswer::History(Arc::new(history.map_or_else(unread, History::past_incidents))));
+        self.context.cluster.observe_answer(QueryAnswer::History(history.map_or_else(unread, History::past_incidents)));
         self.refresh();
     }
 

@@ -65,6 +65,14 @@ impl HeaderLine {
         self
     }
 
+    fn after(mut self, start: &str) -> Self {
+        match &mut self {
+            Self::Down(title) => title.cause.insert_str(0, start),
+            Self::Other(text) => text.insert_str(0, start),
+        }
+        self
+    }
+
     pub fn text(&self) -> Text {
         match self {
             Self::Down(title) => Text::from(title.to_string()),
@@ -98,6 +106,9 @@ fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
     if cause.rule.is_node_lost() {
         return lost_line(cluster, &actionable_findings(cluster), cause);
     }
+    if cause.rule == Rule::FirstFailure && worst.rule.is_node_lost() {
+        return lost_line(cluster, &actionable_findings(cluster), worst).after(&format!("{}; now ", cause.title));
+    }
     if let Some(effect) = group.failed_action(cluster) {
         let shown = if effect.severity < worst.severity { worst } else { effect };
         return HeaderLine::of(shown).and(&format!("; probable cause: {}", cause.title));
@@ -108,6 +119,7 @@ fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
         [one] if one.rule == Rule::ResourceDown && cause.rule.is_stop() => HeaderLine::of(one),
         _ if cause.severity == group.severity && services.is_empty() => HeaderLine::of(cause),
         _ if cause.severity == group.severity => HeaderLine::of(cause).and(&group.size_clause),
+        [] if cause.rule == Rule::FirstFailure => HeaderLine::of(cause),
         [] if worst.rule == Rule::NoFailover => HeaderLine::Other(format!("no failover: {}", cause.title)),
         [] => HeaderLine::of(worst).and(&format!("; cause: {}", cause.title)),
         [one] => match &one.subject {

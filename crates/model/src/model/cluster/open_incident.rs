@@ -9,6 +9,7 @@ use crate::model::cluster::reducer::Cluster;
 use crate::model::reports::view::View;
 use crate::model::tools::cib::CibDocument;
 use crate::model::tools::pacemaker::quotations::LoggedLine;
+use crate::model::tools::pacemaker::resource::Primitive;
 use crate::model::tools::pacemaker::status::Failure;
 use crate::model::values::ids::{Count, NodeName, ResourceId};
 use crate::model::values::text::Text;
@@ -20,11 +21,14 @@ const SAME_MOMENT: Duration = Duration::from_secs(3);
 /// For so long after the start of Pacemaker, a line belongs to that start.
 pub const START_UP: Duration = Duration::from_mins(1);
 
+/// From a fencing to the next failure of its node, with a boot in between.
+const LONGEST_ROUND: Duration = Duration::from_mins(10);
+
 /// For so long, a running operation counts as progress.
 const YOUNG_OPERATION: Duration = Duration::from_secs(15);
 
 /// What the nodes' records tell of the last day.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct PastIncidents {
     /// Oldest first.
     pub all: Vec<PastIncident>,
@@ -75,7 +79,7 @@ pub struct ChangedThings {
     pub constrained: BTreeSet<Text>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct PastIncident {
     pub began: Stamp,
     /// `None`: it tells no more than the status, as when a node has left.
@@ -131,7 +135,29 @@ impl PastFailure {
     }
 }
 
+impl PastIncidents {
+    /// A reading lacks the records of a node that is being fenced again. What an earlier one has told of an incident stays.
+    pub(in crate::model) fn completed_by(mut self, earlier: Option<&Self>) -> Self {
+        let Some(earlier) = earlier else { return self };
+        if self.all.is_empty() && self.unread.is_some() {
+            return Self { unread: self.unread, ..earlier.clone() };
+        }
+        for incident in self.all.iter_mut().filter(|incident| incident.quotes.is_empty()) {
+            let Some(first) = incident.failures.first() else { continue };
+            let is_same = |past: &PastFailure| past.failure.key() == first.failure.key() && past.is_at(first.ended);
+            let known = earlier.all.iter().find(|known| known.failures.first().is_some_and(is_same));
+            incident.quotes = known.map_or_default(|known| known.quotes.clone());
+        }
+        self
+    }
+}
+
 impl PastIncident {
+    /// The failures that are not repaired, on the nodes that were fenced.
+    pub fn fencing_failures(&self) -> impl Iterator<Item = &PastFailure> {
+        self.failures.iter().filter(|past| !past.is_repaired && self.fenced.contains(&past.failure.node))
+    }
+
     /// The first failure, and the next one if the first was only a monitor that missed its resource.
     pub fn first_failures(&self) -> &[PastFailure] {
         let is_symptom = self.failures.first().is_some_and(|first| first.failure.task.as_deref() == Some("monitor"));
@@ -149,6 +175,16 @@ impl Cluster {
                 || (is_empty && matches!(problem.rule, Rule::NoFenceDevice | Rule::TwoWithoutFencing))
         });
         troubles.filter(|_| !self.is_recorded()).map(|finding| finding.since).max()
+    }
+
+    /// Whether a node was just fenced for a failure that can repeat. The cluster looks sound between the rounds of such a loop.
+    pub(in crate::model) fn may_be_in_fencing_loop(&self, now: Stamp) -> bool {
+        let Some((past, status)) = self.past().zip(self.state().status.as_deref()) else { return false };
+        past.all.iter().flat_map(PastIncident::fencing_failures).any(|PastFailure { failure, .. }| {
+            let fenced = self.fencing_to_explain(&failure.node, now).and_then(|event| self.time_of_fencing(event));
+            let runs_there = |part: &Primitive| failure.is_of(&part.id) && part.on.contains(&failure.node);
+            fenced.is_some_and(|at| now.since(at) < LONGEST_ROUND) && !status.primitives().any(runs_there)
+        })
     }
 
     /// Whether one status shows a move or a first recovery under way: operations run, none is old, and nothing has happened twice.
@@ -209,12 +245,12 @@ impl Cluster {
         let has_news = incident.cause.is_some() || !incident.failures.is_empty();
         Some(if keeps_down && incident.is_fault && has_news {
             OpenReason::FaultKeepsServiceDown
-        } else if may_keep_down && unrepaired.clone().any(|past| self.is_down(&past.failure.resource, now)) {
+        } else if may_keep_down && unrepaired.any(|past| self.is_down(&past.failure.resource, now)) {
             OpenReason::FailureOfDownService
         } else if keeps_down {
             OpenReason::ChangeKeepsServiceDown
         } else if incident.failures.iter().any(stands)
-            || unrepaired.any(|past| incident.fenced.contains(&past.failure.node) && self.is_out(&past.failure.node))
+            || incident.fencing_failures().any(|past| self.is_out(&past.failure.node))
         {
             OpenReason::Failure
         } else {

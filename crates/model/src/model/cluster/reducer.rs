@@ -436,7 +436,7 @@ impl Cluster {
         self.outline = FindingOutline::of(self, now);
         self.mark_planned_findings(now);
         self.moving = self.find_moving_services(now);
-        if self.newest_trouble().is_none() && !self.is_settling() {
+        if self.newest_trouble().is_none() && !self.is_settling() && !self.may_be_in_fencing_loop(now) {
             self.past = None;
         }
     }

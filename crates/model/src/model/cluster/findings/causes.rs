@@ -12,10 +12,11 @@ use crate::model::cluster::readiness::{FailoverObstacle, ObstacleKind};
 use crate::model::cluster::reducer::Cluster;
 use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::tools::fencing::sbd::SbdObstacle;
+use crate::model::tools::logs::mentions;
 use crate::model::tools::pacemaker::config::Score;
 use crate::model::tools::pacemaker::member::{Member, NodeKind, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Role};
-use crate::model::tools::pacemaker::status::PacemakerStatus;
+use crate::model::tools::pacemaker::status::{Failure, PacemakerStatus};
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::wire::Stamp;
 
@@ -146,9 +147,12 @@ impl<'a> CauseSearch<'a> {
             }
             (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
             (Rule::NodeOffline | Rule::NodeUnclean, Topic::Node(node)) => {
-                self.find(&[Rule::NotReset, Rule::NodeStray, Rule::SbdSlot], node).or_else(|| self.of_node(node))
+                let own = self.find(&[Rule::NotReset, Rule::NodeStray, Rule::SbdSlot], node);
+                own.or_else(|| self.of_node(node)).or_else(|| self.of_fenced(node))
             }
-            (Rule::FencingFailed | Rule::FencingPending, Topic::Node(node)) => self.find(&[Rule::NodeStray], node),
+            (Rule::FencingFailed | Rule::FencingPending, Topic::Node(node)) => {
+                self.find(&[Rule::NodeStray], node).or_else(|| self.of_fenced(node))
+            }
             (Rule::Unfenceable, Topic::Node(node)) => match self.cluster.fenceability(node, &[]).device_obstacle() {
                 Some(FenceObstacle::Program(missing)) => {
                     self.find(&[Rule::FenceAgentMissing, Rule::ProgramMissing], &missing.node)
@@ -365,6 +369,22 @@ impl<'a> CauseSearch<'a> {
         let node = failed.on.first()?;
         let of_container = self.status.resource_of_guest(node).and_then(|container| self.find_failure(container));
         of_container.or_else(|| self.find_failure(node))
+    }
+
+    /// The first failure, if the node was fenced for it, and that has worked. A fencing that fails is the worse news.
+    fn of_fenced(&self, node: &NodeName) -> Option<usize> {
+        let incident = self.cluster.open_incident(self.now)?;
+        let decision =
+            self.cluster.fencing_to_explain(node, self.now).and_then(|event| self.cluster.fence_decision(event));
+        let has_caused_it = incident.fencing_failures().any(|past| {
+            let Failure { node: failed_on, task, resource, .. } = &past.failure;
+            let is_named = decision.is_some_and(|(_, decision)| mentions(&decision.reason, resource));
+            failed_on == node && (task.as_deref() == Some("stop") || is_named)
+        });
+        // A node that is lost after its return has a trouble of its own.
+        let fails_again = self.status.failures.iter().any(|failure| failure.node == *node);
+        let is_for_it = has_caused_it && (fails_again || self.cluster.standing_fencing(node).is_some());
+        self.first_of(Rule::FirstFailure).filter(|_| is_for_it && self.status.failed_fencing(node).is_none())
     }
 
     /// The state of a Remote or guest node follows from its resource. A needed fencing is a cause in itself.

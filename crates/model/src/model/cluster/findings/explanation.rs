@@ -227,10 +227,13 @@ struct OpenIncident<'a> {
 impl<'a> OpenIncident<'a> {
     fn of(cluster: &'a Cluster, index: &'a ResourceIndex<'a>, group: &'a FindingGroup, now: Stamp) -> Option<Self> {
         let all = cluster.findings();
-        let cause = all.get(group.lead).filter(|cause| !cause.is_ignored && cause.rule != Rule::FirstFailure)?;
+        let cause = all.get(group.lead).filter(|cause| !cause.is_ignored)?;
+        if cause.rule == Rule::FirstFailure && group.members.is_empty() {
+            return None;
+        }
         let is_in_headline = cluster.outline().groups.first().is_some_and(|first| first.lead == group.lead);
         let mut first_failure = cluster.counted_findings().position(|own| own.rule == Rule::FirstFailure);
-        first_failure.take_if(|first| !is_in_headline || is_same_failure(cause, &all[*first]));
+        first_failure.take_if(|first| !is_in_headline || *first == group.lead || is_same_failure(cause, &all[*first]));
         let problems: Vec<&Finding> = group.positions().chain(first_failure).map(|position| &all[position]).collect();
         let things = InvolvedThings::of(cluster, index, &problems);
         Some(Self { cluster, index, group, now, problems, first_failure, is_in_headline, things })
@@ -273,7 +276,7 @@ impl<'a> OpenIncident<'a> {
                 ..entry.quoting(first, FIRST_QUOTES, None)
             });
         }
-        if self.is_in_headline && !self.problems.iter().any(|own| own.rule.is_failure()) {
+        if self.is_in_headline && cluster.open_incident(self.now).is_none_or(|incident| incident.failures.is_empty()) {
             entries.extend(super::beginning::entries(cluster, self.index, &self.problems, &self.things, self.now));
         }
         entries.extend(self.related_findings());
@@ -281,7 +284,9 @@ impl<'a> OpenIncident<'a> {
         let owners = owners_in(cluster, self.index, quotes, cause.subject.resource());
         entries.extend(owners.into_iter().map(|line| ExplanationEntry::new(EntryKind::Owner, line)));
         let has_differing_files = self.add_comparisons(&mut entries);
-        let changes = changes_behind(cluster, self.index, &self.problems, self.things.has_fencing, self.now);
+        // A fencing that follows from the first failure has worked.
+        let doubts_devices = self.things.has_fencing && cause.rule != Rule::FirstFailure;
+        let changes = changes_behind(cluster, self.index, &self.problems, doubts_devices, self.now);
         let without_failure = cluster.open_incident(self.now).filter(|incident| incident.first_failures().is_empty());
         let beginning = without_failure.map(|incident| incident.began);
         for change in changes.into_iter().take(MOST_CHANGES) {
@@ -319,7 +324,9 @@ impl<'a> OpenIncident<'a> {
         let first = first.filter(|first| !first.quotes.is_empty());
         let most = if first.is_some() { usize::from(cause.rule.is_failure()) } else { FIRST_QUOTES };
         let quoted = self.group.failed_action(self.cluster).unwrap_or(cause);
-        ExplanationEntry::of_finding(EntryKind::Cause, self.cluster, self.group.lead).quoting(quoted, most, first)
+        let mut entry = ExplanationEntry::of_finding(EntryKind::Cause, self.cluster, self.group.lead);
+        entry.steps.retain(|_| cause.rule != Rule::FirstFailure);
+        entry.quoting(quoted, most, first)
     }
 
     fn related_findings(&self) -> Vec<ExplanationEntry> {
@@ -366,10 +373,12 @@ impl<'a> OpenIncident<'a> {
             own.troubled.resource.is_some() && own.troubled.resource.as_ref() == cause.subject.resource()
         });
         let blank = self.comparisons().filter_map(|own| own.blank_disk_fix.as_ref());
+        // A first failure is over, and what ends the trouble belongs to the state that it has left.
+        let to_end = if cause.rule == Rule::FirstFailure { &cluster.findings()[self.group.worst()] } else { cause };
         let mut steps: Vec<Fix> = blank
             .chain(lacking.flat_map(|comparison| &comparison.fixes))
             .take(1)
-            .chain(&cause.steps)
+            .chain(&to_end.steps)
             .cloned()
             .collect();
         let absent = cluster.absent_nodes(self.now);

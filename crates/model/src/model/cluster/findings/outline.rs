@@ -73,7 +73,8 @@ impl FindingOutline {
         });
         let mut groups = join_alike(&groups, problems);
         // The first failure follows the worst finding at once, unless that is the same failure.
-        if let Some(place) = groups.iter().position(|group| problems[group.lead].rule == Rule::FirstFailure) {
+        let is_first_failure = |group: &FindingGroup| problems[group.lead].rule == Rule::FirstFailure;
+        if let Some(place) = groups.iter().position(|group| is_first_failure(group) && group.members.is_empty()) {
             let first = groups.remove(place);
             if groups.first().is_some_and(|worst| !is_same_failure(&problems[worst.lead], &problems[first.lead])) {
                 groups.insert(1, first);

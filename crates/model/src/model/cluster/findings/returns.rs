@@ -13,10 +13,14 @@ use crate::model::values::fixes::{Fix, Remedy, fix, own};
 use crate::model::values::ids::{NodeName, ResourceId};
 
 pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
-    for (node, view) in context.cluster.connected() {
+    let connected = context.cluster.connected().map(|(node, view)| (node, Some(view)));
+    // A node that is off can have been fenced for a failure that its start would repeat.
+    let away = context.state.nodes.iter().filter(|row| row.state.is_gone() && !row.state.is_unclean());
+    let off = away.filter(|row| context.cluster.connected_view(&row.name).is_none()).map(|row| (&row.name, None));
+    for (node, view) in connected.chain(off) {
         let remedy = match context.node_state(node) {
             NodeState::Standby => Remedy::Online(node.clone()),
-            _ if view.runs_pacemaker() == Some(true) => continue,
+            _ if view.is_some_and(|view| view.runs_pacemaker() == Some(true)) => continue,
             _ => Remedy::StartCluster,
         };
         let Some(obstacle) = context.cluster.return_obstacles(node, context.now).into_iter().next() else { continue };

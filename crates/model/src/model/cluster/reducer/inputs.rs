@@ -66,16 +66,13 @@ pub enum QueryAnswer {
     AgentLog(LogKey, AgentLog),
     Journal(LogKey, UnitJournal),
     /// Only these logs and journals are still about the present trouble.
-    LogsInUse {
-        logs: BTreeSet<LogKey>,
-        journals: BTreeSet<LogKey>,
-    },
+    LogsInUse(BTreeSet<LogKey>),
     Operations(RecordedOperations),
     Stored(NodeName, StoredReport),
     Forecast(ForecastQuestion, PreviewOutput),
     /// A new stop or start of the cluster relies on no earlier report and no earlier forecast.
     NewStackPlan(Stamp),
-    History(Arc<PastIncidents>),
+    History(PastIncidents),
 }
 
 /// A fact about the session that watches.
@@ -149,17 +146,23 @@ impl Cluster {
                     answers.by_node.retain(|other, _| *other != node && !concerns_primary);
                 }
             }
-            QueryAnswer::AgentLog(key, log) => drop(details.logs.insert(key, log)),
+            // A failure that repeats gets its node fenced while its log is read again. What was read before then stays.
+            QueryAnswer::AgentLog(key, log) => match details.logs.get_mut(&key) {
+                Some(known) if log.failure.is_some() => known.failure = log.failure,
+                _ => drop(details.logs.insert(key, log)),
+            },
+            QueryAnswer::Journal(key, UnitJournal::Unread(_))
+                if matches!(details.journals.get(&key), Some(UnitJournal::Errors(_))) => {}
             QueryAnswer::Journal(key, journal) => drop(details.journals.insert(key, journal)),
-            QueryAnswer::LogsInUse { logs, journals } => {
-                details.logs.retain(|key, _| logs.contains(key));
-                details.journals.retain(|key, _| journals.contains(key));
+            QueryAnswer::LogsInUse(keys) => {
+                details.logs.retain(|key, _| keys.contains(key));
+                details.journals.retain(|key, _| keys.contains(key));
             }
             QueryAnswer::Operations(operations) => details.operations = operations,
             QueryAnswer::Stored(node, report) => drop(self.stored.insert(node, report)),
             QueryAnswer::Forecast(question, output) => self.forecasts.add(question, output),
             QueryAnswer::NewStackPlan(at) => (self.forecasts, self.stored) = (Forecasts::new(at), BTreeMap::new()),
-            QueryAnswer::History(past) => self.past = Some(past),
+            QueryAnswer::History(past) => self.past = Some(Arc::new(past.completed_by(self.past.as_deref()))),
         }
     }
 
