@@ -30,6 +30,7 @@ pub fn entry_line(context: &PageContext<'_>, explanation: &IncidentExplanation, 
         EntryKind::Consequence => (Tone::Plain, "follows: "),
         EntryKind::Earlier
         | EntryKind::Owner
+        | EntryKind::Ping
         | EntryKind::Difference
         | EntryKind::ChangedFile
         | EntryKind::Logged

@@ -12,11 +12,12 @@ mod ties;
 mod volumes;
 
 use core::cell::OnceCell;
+use std::collections::BTreeMap;
 
 use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose};
 use crate::model::tools::chain::{Chains, DataLayout, HostFacts};
 use crate::model::tools::cib::CibElement;
-use crate::model::{Cluster, LeftoverKind, Text};
+use crate::model::{Cluster, LeftoverKind, ResourceId, Text};
 use ties::TieGraphs;
 
 pub use hosts::{HostReport, HostSource, facts_of_nodes};
@@ -57,12 +58,25 @@ impl<'c> ChainReader<'c> {
             volumes,
             bind_mounts: self.bind_mounts().filter_map(AgentProfile::directory).cloned().collect(),
             holdings: self.profiles.iter().filter_map(AgentProfile::holding).collect(),
+            devices: self.devices(),
             program_logs: self.profiles.iter().filter_map(AgentProfile::program_log).collect(),
             fence_constraints: locations
                 .filter(|id| LeftoverKind::of(id) == Some(LeftoverKind::DrbdHandler))
                 .map(Text::new)
                 .collect(),
         }
+    }
+
+    fn devices(&self) -> BTreeMap<Text, ResourceId> {
+        let mut devices = BTreeMap::new();
+        for profile in &self.profiles {
+            let id = ResourceId::new(profile.id());
+            devices.extend(profile.provided_devices(self.facts).into_iter().map(|path| (path.into(), id.clone())));
+            if let Some(path) = profile.device.filter(|path| path.starts_with("/dev/")) {
+                devices.entry(Text::new(path)).or_insert(id);
+            }
+        }
+        devices
     }
 
     fn ties(&self) -> &TieGraphs<'c> {

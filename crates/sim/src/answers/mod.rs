@@ -123,6 +123,9 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         }
         ("bash", [.., "hatui-agents", "metadata", name]) => agents::metadata(world, node, name),
         ("bash", [_, _, "hatui-database", question @ ..]) => database::answer(world, node, question),
+        // A simulated device fails only by being unreachable.
+        ("bash", [.., "hatui-ping", _]) if world.fence_broken.is_empty() => ToolOutput::text("0\n", 5),
+        ("bash", [.., "hatui-ping", _]) => ToolOutput::text("1\n", 1000),
         ("bash", [.., "hatui-openers"]) => copies::openers(world, node),
         ("bash", [.., "hatui-agents", "installed"]) => agents::installed(world, node),
         ("bash", [.., "hatui-agents", "options"]) => agents::options(),

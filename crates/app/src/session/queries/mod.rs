@@ -13,6 +13,7 @@ mod failures;
 pub(crate) mod fencing;
 mod impact;
 mod logs;
+mod pings;
 mod placement;
 mod removal_preview;
 mod series;
@@ -72,6 +73,7 @@ queries! {
     databases: databases::DatabaseQuery,
     failover: failover::FailoverCheck,
     failures: failures::FailureQuery,
+    pings: pings::PingQuery,
     placement: placement::PlacementQuery,
     removal: Option<removal_preview::RemovalPreview>,
     addresses: addresses::AddressQuery,

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use super::findings::UNFENCE;
 use super::reducer::Cluster;
 use crate::model::cluster::equipment::UmbrellaUnit;
+use crate::model::cluster::fencing::pings::PingResult;
 use crate::model::cluster::quotations::AgentLog;
 use crate::model::tools::pacemaker::quotations::{LineWeight, LogKey, LoggedLine};
 use crate::model::tools::pacemaker::status::{Failure, FenceEvent};
@@ -25,6 +26,7 @@ pub struct FailureDetails {
     pub journals: BTreeMap<LogKey, UnitJournal>,
     pub logs: BTreeMap<LogKey, AgentLog>,
     pub operations: RecordedOperations,
+    pub(crate) pings: Vec<PingResult>,
 }
 
 /// The journal of a unit at the time of its failure.

@@ -20,6 +20,7 @@ pub(crate) use facts::{DeviceName, PresentMount};
 pub(crate) use hazard::UnsafeSetting;
 pub use hazard::{Hazard, MissingTie, Omission};
 pub use known_data::known_data_directory;
+use std::collections::BTreeMap;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Chains {
@@ -30,6 +31,8 @@ pub struct Chains {
     /// The directories of the bind mounts.
     pub bind_mounts: Vec<Text>,
     pub holdings: Vec<Holding>,
+    /// The primitive that provides each block device, or else the one that mounts it.
+    pub devices: BTreeMap<Text, ResourceId>,
     pub program_logs: Vec<ProgramLog>,
     /// The ids of the constraints that DRBD's fence-peer handler has set.
     pub fence_constraints: Vec<Text>,

@@ -3,5 +3,6 @@
 pub mod attempts;
 mod devices;
 pub(crate) mod fenceability;
+pub mod pings;
 pub(crate) mod reason;
 pub mod reset;

@@ -32,8 +32,10 @@ states! {
         FirstFailure = "first-failure",
         /// What was logged when a state began in which no operation has failed.
         Earlier = "earlier",
-        /// The resource whose address or mount point a quoted line names.
+        /// The resource whose address, mount point or device a quoted line names.
         Owner = "owner",
+        /// Whether the device of a failed fencing answers.
+        Ping = "ping",
         /// A finding that can cause such a trouble.
         Suspect = "suspect",
         /// How a node in trouble differs from its peer.
@@ -58,7 +60,13 @@ impl EntryKind {
     fn most_at_top(self) -> usize {
         match self {
             Self::Cause | Self::FirstFailure | Self::LastChange | Self::Finding => 1,
-            Self::Earlier | Self::Owner | Self::Suspect | Self::Difference | Self::ChangedFile | Self::Logged => 2,
+            Self::Earlier
+            | Self::Owner
+            | Self::Ping
+            | Self::Suspect
+            | Self::Difference
+            | Self::ChangedFile
+            | Self::Logged => 2,
             Self::Consequence | Self::Background => 0,
         }
     }
@@ -283,6 +291,10 @@ impl<'a> OpenIncident<'a> {
         let quotes = entries.iter().flat_map(|entry| entry.quotes.iter().chain(&entry.further_quotes));
         let owners = owners_in(cluster, self.index, quotes, cause.subject.resource());
         entries.extend(owners.into_iter().map(|line| ExplanationEntry::new(EntryKind::Owner, line)));
+        for result in cluster.failure_details().pings.iter().filter(|_| self.things.has_fencing) {
+            let entry = ExplanationEntry::new(EntryKind::Ping, result.to_string());
+            entries.push(ExplanationEntry { at: Some(result.at), ..entry });
+        }
         let has_differing_files = self.add_comparisons(&mut entries);
         // A fencing that follows from the first failure has worked.
         let doubts_devices = self.things.has_fencing && cause.rule != Rule::FirstFailure;

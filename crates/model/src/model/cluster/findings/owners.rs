@@ -1,10 +1,11 @@
-//! Names the resource behind an address or a mount point in a quoted line, with the node on which it runs.
+//! Names the resource behind an address, a mount point or a device in a quoted line, with the node on which it runs.
 
 use super::Quote;
 use super::context::on;
 use crate::model::cluster::reducer::Cluster;
 use crate::model::cluster::resource_index::ResourceIndex;
 use crate::model::tools::chain::agents::HeldThing;
+use crate::model::tools::pacemaker::resource::{Primitive, Role};
 use crate::model::values::ids::ResourceId;
 
 /// One line for each thing that the quotes name. The things of `subject` are no news.
@@ -15,20 +16,46 @@ pub(super) fn owners_in<'q>(
     subject: Option<&ResourceId>,
 ) -> Vec<String> {
     let tokens: Vec<&str> = quotes.flat_map(|quote| address_or_path_tokens(&quote.line.description)).collect();
+    let chains = &cluster.readiness().inspection.chains;
     let mut lines = Vec::new();
-    for holding in cluster.readiness().inspection.chains.holdings.iter().filter(|_| !tokens.is_empty()) {
+    let mut add = |thing: &str, owner: &ResourceId| {
+        let line = format!("{thing} belongs to {owner}, which {}", state_of(index.parts(owner)));
+        if subject != Some(owner) && !lines.contains(&line) {
+            lines.push(line);
+        }
+    };
+    for holding in chains.holdings.iter().filter(|_| !tokens.is_empty()) {
         let thing = match &holding.claim {
             HeldThing::Address(address) => address.to_string(),
             HeldThing::MountPoint(folder) => folder.to_string(),
             HeldThing::Drbd(_) | HeldThing::Volumes { .. } | HeldThing::Unit(_) => continue,
         };
-        if subject != Some(&holding.primitive) && tokens.iter().any(|token| names(token, &thing)) {
-            let nodes: Vec<_> = index.parts(&holding.primitive).iter().flat_map(|part| &part.on).collect();
-            let state = if nodes.is_empty() { "is stopped".to_owned() } else { format!("runs{}", on(&nodes)) };
-            lines.push(format!("{thing} belongs to {}, which {state}", holding.primitive));
+        if tokens.iter().any(|token| names(token, &thing)) {
+            add(&thing, &holding.primitive);
+        }
+    }
+    for token in tokens {
+        // A folder sorts before what is in it, so the last match is the nearest.
+        if let Some((_, owner)) = chains.devices.iter().rfind(|(path, _)| names(token, path)) {
+            add(token, owner);
         }
     }
     lines
+}
+
+fn state_of(instances: &[&Primitive]) -> String {
+    let promoted = instances.iter().filter(|part| part.role == Role::Promoted);
+    let promoted: Vec<_> = promoted.flat_map(|part| &part.on).collect();
+    let running: Vec<_> = instances.iter().flat_map(|part| &part.on).collect();
+    if !promoted.is_empty() {
+        format!("is promoted{}", on(&promoted))
+    } else if running.is_empty() {
+        "is stopped".to_owned()
+    } else if instances.iter().any(|part| part.role == Role::Unpromoted) {
+        format!("runs unpromoted{}", on(&running))
+    } else {
+        format!("runs{}", on(&running))
+    }
 }
 
 /// The parts of a line that can be an address or a path.

@@ -7,6 +7,7 @@ use super::Cluster;
 use crate::model::cluster::equipment::Inspection;
 use crate::model::cluster::failure_details::{RecordedOperations, UnitJournal};
 use crate::model::cluster::fencing::attempts::DeviceAttempt;
+use crate::model::cluster::fencing::pings::PingResult;
 use crate::model::cluster::findings::FindingPattern;
 use crate::model::cluster::findings::placement::PlacementCause;
 use crate::model::cluster::open_incident::PastIncidents;
@@ -68,6 +69,7 @@ pub enum QueryAnswer {
     /// Only these logs and journals are still about the present trouble.
     LogsInUse(BTreeSet<LogKey>),
     Operations(RecordedOperations),
+    Pings(Vec<PingResult>),
     Stored(NodeName, StoredReport),
     Forecast(ForecastQuestion, PreviewOutput),
     /// A new stop or start of the cluster relies on no earlier report and no earlier forecast.
@@ -159,6 +161,7 @@ impl Cluster {
                 details.journals.retain(|key, _| keys.contains(key));
             }
             QueryAnswer::Operations(operations) => details.operations = operations,
+            QueryAnswer::Pings(pings) => details.pings = pings,
             QueryAnswer::Stored(node, report) => drop(self.stored.insert(node, report)),
             QueryAnswer::Forecast(question, output) => self.forecasts.add(question, output),
             QueryAnswer::NewStackPlan(at) => (self.forecasts, self.stored) = (Forecasts::new(at), BTreeMap::new()),

@@ -100,6 +100,23 @@ impl<'c> AgentProfile<'c> {
         Some(Holding { primitive: self.id().into(), claim: self.claim.clone()?, kills })
     }
 
+    /// The paths of the block devices that it provides or replicates. A folder stands for all in it.
+    pub(crate) fn provided_devices(&self, facts: &HostFacts) -> Vec<String> {
+        match &self.claim {
+            Some(HeldThing::Drbd(name)) => {
+                let mut paths = vec![format!("/dev/drbd/by-res/{name}")];
+                if let Some(volume) = facts.volume(name) {
+                    paths.extend(volume.minors.iter().map(|minor| format!("/dev/drbd{minor}")));
+                    paths.extend(volume.disks.iter().map(Text::to_string));
+                }
+                paths
+            }
+            Some(HeldThing::Volumes { group, only: Some(volume) }) => vec![format!("/dev/{group}/{volume}")],
+            Some(HeldThing::Volumes { group, only: None }) => vec![format!("/dev/{group}")],
+            _ => Vec::new(),
+        }
+    }
+
     pub(crate) fn program_log(&self) -> Option<ProgramLog> {
         other::program_log(self.primitive)
     }
