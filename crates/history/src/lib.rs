@@ -232,6 +232,11 @@ impl History {
         TimeSpan { from: clocks::corrected(span.from, -self.ahead), to: clocks::corrected(span.to, -self.ahead) }
     }
 
+    /// The number of lines behind its warnings.
+    pub fn warning_count(&self) -> usize {
+        self.warnings.iter().map(|warning| warning.count).sum()
+    }
+
     pub fn period(&self) -> String {
         format!("{} to {}", self.moment(self.since), self.time(self.until, self.since))
     }

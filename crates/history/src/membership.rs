@@ -245,7 +245,7 @@ impl Timeline {
                 }
             }
             kept.push(match &occurrence.what {
-                OccurrenceKind::Node(node, NodeNews::Lost | NodeNews::LeftCleanly) => {
+                OccurrenceKind::Node(node, NodeNews::Lost | NodeNews::LeftCleanly { .. }) => {
                     match connections.get(node.as_str()) {
                         Some(RemoteConnection::Failed) => true,
                         Some(RemoteConnection::Stopped) => false,

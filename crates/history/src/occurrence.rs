@@ -56,7 +56,10 @@ pub(super) enum NodeNews {
     /// Pacemaker was asked to stop, as the node or a peer tells. Not the shutdown that follows a fatal failure.
     Shutdown,
     /// It has left Corosync's membership without any sign of a failure. Comes just before `Lost`.
-    LeftCleanly,
+    LeftCleanly {
+        /// Whether Corosync has logged the request to stop.
+        was_asked: bool,
+    },
     Started,
     /// Its kernel has started.
     Booted,

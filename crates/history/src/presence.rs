@@ -53,7 +53,7 @@ impl NodeTrack {
 
     fn read(&mut self, news: &NodeNews, at: Stamp, until: Stamp) {
         match news {
-            NodeNews::Shutdown | NodeNews::LeftCleanly => self.is_leaving = true,
+            NodeNews::Shutdown | NodeNews::LeftCleanly { .. } => self.is_leaving = true,
             NodeNews::Lost => self.leave(at..until, AwayReason::Lost),
             NodeNews::Fenced { is_done: true, .. } | NodeNews::ResetsItself { .. } => {
                 self.is_leaving = false;

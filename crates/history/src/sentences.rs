@@ -114,7 +114,8 @@ fn node_text(node: &NodeName, news: &NodeNews, reporter: &NodeName) -> String {
         NodeNews::Shutdown => stop_text(node.as_str()),
         NodeNews::Started => format!("Pacemaker started on {node}"),
         NodeNews::QuorumGained => format!("{node} has quorum"),
-        NodeNews::LeftCleanly => format!("{node} left Corosync without a sign of a failure"),
+        NodeNews::LeftCleanly { was_asked: true } => format!("Corosync was asked to stop on {node}"),
+        NodeNews::LeftCleanly { was_asked: false } => format!("{node} left Corosync without a sign of a failure"),
         NodeNews::Booted => format!("{node} booted"),
         NodeNews::RebootAsked { detail } => {
             let is_reboot = ["reboot", "restart"].iter().any(|term| detail.to_lowercase().contains(term));

@@ -364,3 +364,24 @@ fn rounds_of_a_fencing_loop_are_one_open_incident() {
     assert_eq!((history.incidents.len(), past.len()), (3, 1), "{past:#?}");
     assert_eq!((past[0].fenced.len(), past[0].failures[0].ended), (3, utc("2026-10-24T03:10:00")));
 }
+
+#[test]
+fn request_to_stop_corosync_counts_only_for_its_node() {
+    for (id, certainty) in [(1, CauseCertainty::Certain), (3, CauseCertainty::Inferred)] {
+        let log = format!(
+            "2026-10-24T03:00:00+00:00 b corosync[1]: [CFG   ] Node {id} was shut down by sysadmin
+             2026-10-24T03:00:01+00:00 b corosync[1]: [TOTEM ] A new membership (2.2d) was formed. Members left: 1
+             2026-10-24T03:00:01+00:00 b pacemaker-controld[1]: notice: Node a state is now lost"
+        );
+        let history = history(&[], &log);
+        assert_eq!(history.incidents[0].cause.certainty, certainty, "{:#?}", history.incidents);
+    }
+}
+
+#[test]
+fn warnings_beyond_the_listed_ones_are_counted() {
+    let line =
+        |number| format!("2026-10-24T03:00:00+00:00 b pacemaker-attrd[1]: warning: No value for name{number}x\n");
+    let history = history(&[], &(0..500).map(line).collect::<String>());
+    assert_eq!((history.warnings.len(), history.warning_count()), (201, 500));
+}

@@ -103,6 +103,8 @@ pub enum Meaning<'a> {
     LinkDown { id: &'a str, link: &'a str },
     /// Corosync was asked to stop.
     CorosyncShutdown,
+    /// Corosync on the node with this id was asked to stop, as each member logs.
+    CorosyncShutdownOf(&'a str),
     /// The kernel has started.
     Booted,
     /// Someone has asked for a reboot or a power-off.

@@ -227,7 +227,7 @@ pub(crate) fn period_rows(history: &History) -> Vec<ReportRow<'_>> {
 
 /// What those rows have that calls for attention.
 pub(crate) fn period_summary(history: &History) -> Line {
-    let counts = [(history.gaps.len(), "missing record"), (history.warnings.len(), "warning")];
+    let counts = [(history.gaps.len(), "missing record"), (history.warning_count(), "warning")];
     let mut parts: Vec<String> =
         counts.into_iter().filter(|(number, _)| *number > 0).map(|(number, thing)| count(number, thing)).collect();
     let tone = if parts.is_empty() && history.coverage.missing.is_empty() { Tone::Dim } else { Tone::Warn };

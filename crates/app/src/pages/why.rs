@@ -13,7 +13,9 @@ use crate::model::cluster::headline::verdict_word;
 use crate::model::cluster::open_incident::{PastFailure, PastIncident};
 use crate::model::reports::errors::NodeError;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, ResourceIndex, Role, Rule, Takeover};
+use crate::model::{
+    Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, ResourceIndex, Role, Rule, Takeover, shell,
+};
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
@@ -96,9 +98,22 @@ fn incidents_page(scope: &ExplanationScope, context: &PageContext<'_>, width: us
             page.put(Line::plain(format!("No finding needs an action{place}.")));
         }
         page.put(Line::plain(state));
+        put_recent_fencings(context, node, &mut page);
     }
     let title = node.map_or_else(|| "why".to_owned(), |node| format!("why {node}"));
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
+}
+
+/// A fencing erases the failures of its node from the status, so only the history can explain it.
+fn put_recent_fencings(context: &PageContext<'_>, asked: Option<&NodeName>, page: &mut PageBuilder) {
+    let cluster = context.cluster;
+    for row in cluster.state().nodes.iter().filter(|row| asked.is_none_or(|node| *node == row.name)) {
+        let Some(event) = cluster.fencing_to_explain(&row.name, context.now) else { continue };
+        let time = cluster.time_of_fencing(event).map_or_default(|at| format!(" at {}", context.time(at)));
+        let reason = cluster.fence_reason(event).map_or_default(|reason| format!(": {reason}"));
+        let history = cluster.render(&shell!["history"].into());
+        page.item(0, Line::plain(format!("{} was fenced{time}{reason}; its timeline: {history}", row.name)));
+    }
 }
 
 /// `fixes`: those that the page has already.

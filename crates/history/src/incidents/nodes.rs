@@ -61,7 +61,7 @@ impl Narrator<'_> {
             NodeNews::QuorumGained => self.read_quorum_gain(occurrence, node),
             // A request to reboot can be cancelled.
             NodeNews::RebootAsked { .. } if !self.leaves_within(node, occurrence.at, SLOW_REACTION) => {}
-            NodeNews::Shutdown | NodeNews::LeftCleanly | NodeNews::RebootAsked { .. } => {
+            NodeNews::Shutdown | NodeNews::LeftCleanly { .. } | NodeNews::RebootAsked { .. } => {
                 self.read_shutdown(occurrence, node);
             }
             NodeNews::Started => self.read_start(occurrence, node, AbsencePhase::Alone),
@@ -209,7 +209,7 @@ impl Narrator<'_> {
             let clauses = &mut self.incidents[id].cause.clauses;
             clauses.is_in_maintenance = self.timeline.is_in_maintenance(at);
             clauses.asked_to_stop.extend((occurrence.news_of(node) == Some(&NodeNews::Shutdown)).then(|| node.clone()));
-            if occurrence.news_of(node) == Some(&NodeNews::LeftCleanly) {
+            if occurrence.news_of(node) == Some(&NodeNews::LeftCleanly { was_asked: false }) {
                 self.doubt(id, "Corosync logged no failure, but the request to stop is not in the records".to_owned());
             }
             id

@@ -121,9 +121,17 @@ impl<'a> LogReader<'a> {
         self.peers.present.remove(node);
         self.peers.leaving.remove(node);
         if self.has_leave_message() {
-            self.add_news(node, NodeNews::LeftCleanly);
+            self.add_news(node, NodeNews::LeftCleanly { was_asked: self.were_asked_to_leave() });
         }
         self.add_news(node, NodeNews::Lost);
+    }
+
+    /// Whether each node that leaves in this change of the membership was asked to stop.
+    fn were_asked_to_leave(&self) -> bool {
+        let near = self.around(ONE_CHANGE).chain(self.lines[self.position].message);
+        let lists = near.filter_map(|line| if let Meaning::Membership { left, .. } = line { Some(left) } else { None });
+        let mut ids = lists.flat_map(str::split_whitespace);
+        ids.all(|id| self.before(ONE_SHUTDOWN).any(|line| line == Meaning::CorosyncShutdownOf(id)))
     }
 
     /// Corosync logs only a missing leave message, so a clean departure is one without any sign of a failure.

@@ -66,6 +66,8 @@ path() { # KIND PATH
     examine_absent "$2"
   elif [[ $1 = program && -f $2 && ! -x $2 ]]; then
     if ((EUID == 0)); then state=unusable; else state=hidden; fi
+  elif [[ $1 = program && ${in_trouble:-} && -f $2 && -r $2 ]]; then
+    summed+=("$2")
   elif [[ $1 = file && -f $2 ]]; then
     if [[ -r $2 ]]; then summed+=("$2"); else state=hidden; fi
   fi
@@ -411,6 +413,7 @@ for need; do
     unit:*) units+=("${need#*:}") ;;
     peer:*) peers+=("${need#*:}") ;;
     owners:*) with_owners=1 ;;
+    trouble:*) in_trouble=1 ;;
   esac
 done
 IFS= read -r -d '' mounts </proc/mounts

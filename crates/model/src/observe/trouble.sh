@@ -12,7 +12,6 @@ own_files='/etc/hatui/.*|.*/(hatui[^/]*|hostname|machine-id|ssh_host_.*|g?shadow
 
 trouble() { # SECONDS
   local time file
-  in_trouble=1
   while read -r time file; do row changed "${time%.*}" "$file"; done < <(
     timeout 3 find /etc /usr/local/{bin,sbin} /usr/lib/ocf -xdev -regextype posix-extended -type f -size -1000k \
       -newerct "@$(($1 - 86400))" ! -newerct "@$(($1 + 2))" ! -regex "$own_files" -printf '%C@ %p\n' | sort -rn | head -n 20

@@ -30,7 +30,7 @@ fn title(history: &History, incidents: &[Incident]) -> String {
     let simulated = if history.is_simulated { " (SIMULATED)" } else { "" };
     let part =
         if incidents.len() < history.incidents.len() { format!("{} of ", incidents.len()) } else { String::new() };
-    let warnings = match history.warnings.len() {
+    let warnings = match history.warning_count() {
         number @ 1.. if history.incidents.is_empty() => format!(", {}", count(number, "warning")),
         _ => String::new(),
     };

@@ -29,6 +29,7 @@ pub(super) const COROSYNC: &[Wording] = &[
         Some(Meaning::CorosyncQuorum { is_quorate: component == "primary" })
     }),
     means("Node was shut down by a signal", |_| Some(Meaning::CorosyncShutdown)),
+    means("Node % was shut down by sysadmin", |[id, ..]| Some(Meaning::CorosyncShutdownOf(id))),
     gives_up("Killed by node "),
     routine("Corosync Cluster Engine exiting with status 0"),
     gives_up("Corosync Cluster Engine exiting with status "),
