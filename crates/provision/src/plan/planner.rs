@@ -3,7 +3,9 @@
 //! What the steps will change is in `Predicted`; nobody edits a finished plan. Random keys are part of the facts, so
 //! that the planner stays pure. `adopt` and the inventory do not import it.
 
+use core::cell::OnceCell;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::builder::PlanBuilder;
 use super::downtime::DowntimeCause;
@@ -26,6 +28,10 @@ pub(super) struct Planner<'a> {
     pub(super) inventory: &'a Inventory<'a>,
     pub(super) request: &'a Request,
     pub(super) machines: Predicted,
+    /// By volume.
+    pub(super) minors: OnceCell<BTreeMap<String, u32>>,
+    /// The first volume whose service has each id of the CIB.
+    pub(super) id_owners: OnceCell<BTreeMap<String, String>>,
     builder: PlanBuilder<'a>,
 }
 
@@ -35,7 +41,8 @@ impl<'a> Planner<'a> {
         let inventory = &Inventory::of(facts);
         let spec = &spec.anchored(inventory);
         let machines = Predicted::new(spec, facts);
-        let mut planner = Planner { spec, facts, inventory, request, machines, builder: PlanBuilder::new(spec) };
+        let (minors, id_owners, builder) = (OnceCell::new(), OnceCell::new(), PlanBuilder::new(spec));
+        let mut planner = Planner { spec, facts, inventory, request, machines, minors, id_owners, builder };
         build(&mut planner);
         planner.builder.finish()
     }

@@ -2,6 +2,7 @@
 
 use core::fmt::Write as _;
 use core::net::{IpAddr, SocketAddr};
+use std::collections::BTreeMap;
 
 use super::corosync_conf::assign_numbers;
 use super::{Level, Planner};
@@ -35,8 +36,12 @@ pub(super) fn path(volume: &str) -> String {
     format!("/etc/drbd.d/{volume}.res")
 }
 
-/// The minor of a volume. It keeps the one that it has; a new one gets one whose device and port are free.
 fn minor(planner: &Planner<'_>, volume: &Volume) -> u32 {
+    planner.minors.get_or_init(|| minors(planner)).get(&volume.name).copied().unwrap_or_default()
+}
+
+/// The minor of each volume. It keeps the one that it has; a new one gets one whose device and port are free.
+fn minors(planner: &Planner<'_>) -> BTreeMap<String, u32> {
     let volumes = &planner.spec.volumes;
     let (mut known, mut taken) = (vec![None; volumes.len()], Vec::new());
     for node in planner.inventory.nodes() {
@@ -51,19 +56,19 @@ fn minor(planner: &Planner<'_>, volume: &Volume) -> u32 {
         }
     }
     taken.extend(known.iter().flatten());
-    for (own, known) in volumes.iter().zip(known) {
+    let mut minors = BTreeMap::new();
+    for (volume, known) in volumes.iter().zip(known) {
         let minor = known.unwrap_or_else(|| new_minor(&taken));
-        if own.name == volume.name {
-            return minor;
-        }
+        minors.insert(volume.name.clone(), minor);
         taken.push(minor);
     }
-    0
+    minors
 }
 
 /// Before version 4.17, the agent `Filesystem` also unmounts `/dev/drbd10` when it stops `/dev/drbd1`.
 fn hides(minor: u32, other: u32) -> bool {
-    minor != other && other.to_string().starts_with(&minor.to_string())
+    let mut shortened = core::iter::successors(Some(other / 10), |rest| Some(rest / 10));
+    minor > 0 && shortened.find(|rest| *rest <= minor) == Some(minor)
 }
 
 /// A free minor, if possible one that neither hides another nor is hidden. The digit 9 is kept for the longer numbers.

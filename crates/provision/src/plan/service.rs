@@ -10,7 +10,7 @@ mod source;
 mod units;
 mod users;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use data::DataPlan;
 pub(super) use resources::further_seconds;
@@ -177,16 +177,26 @@ fn decide_on_test(planner: &mut Planner<'_>, volume: &Volume) {
 
 /// Refuses a new service whose ids another resource has. Merging by id would change that one.
 fn check_ids(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibDiff) {
-    let (spec, name) = (planner.spec, &volume.name);
-    let others = spec.volumes.iter().take_while(|other| other.name != *name);
-    let mut taken: BTreeSet<String> = others.flat_map(|other| cib::ids(&configuration(planner, other))).collect();
-    taken.extend(fencing::ids(planner));
+    let name = &volume.name;
+    let owners = planner.id_owners.get_or_init(|| id_owners(planner));
+    let mut taken: BTreeSet<String> = fencing::ids(planner).into_iter().collect();
     let is_new = !planner.manages(name);
-    let is_foreign = |id: &str| is_new && planner.cib().find(id).is_some();
+    let is_foreign =
+        |id: &str| owners.get(id).is_some_and(|owner| owner != name) || (is_new && planner.cib().find(id).is_some());
     if let Some(id) = cib::ids(change.wanted()).into_iter().find(|id| is_foreign(id) || !taken.insert(id.clone())) {
         let what = format!("the service on {name} needs the id {id} in the CIB, which something else has");
         planner.check(Level::Refused, None, what, "choose another name for the volume, or for its service");
     }
+}
+
+fn id_owners(planner: &Planner<'_>) -> BTreeMap<String, String> {
+    let mut owners = BTreeMap::new();
+    for volume in &planner.spec.volumes {
+        for id in cib::ids(&configuration(planner, volume)) {
+            owners.entry(id).or_insert_with(|| volume.name.clone());
+        }
+    }
+    owners
 }
 
 /// Announces the move of a service that has failed more often than its new `migration-threshold` allows.
