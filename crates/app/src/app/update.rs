@@ -26,7 +26,9 @@ impl Recipient for App {
 impl App {
     /// Handles an event at the time `at` and returns the effects.
     pub fn handle(&mut self, event: impl Into<Event>, at: Stamp) -> Vec<Effect> {
-        let Some(event) = self.admit(event.into(), at) else { return Vec::new() };
+        let event = event.into();
+        self.page_memo.follow(&event);
+        let Some(event) = self.admit(event, at) else { return Vec::new() };
         let is_of_user = matches!(event, Event::Key(_) | Event::JoinedKey(_) | Event::ScriptedKey(_) | Event::Mouse(_));
         self.awaits_service &= !is_of_user;
         let is_of_cluster = !is_of_user && !matches!(event, Event::Session(ClusterEvent::Tick) | Event::Resize { .. });

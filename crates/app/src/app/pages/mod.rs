@@ -20,6 +20,7 @@ mod fencing;
 mod help;
 mod history;
 mod logs;
+pub(super) mod memo;
 pub mod next_failovers;
 mod per_node;
 mod raw;
@@ -48,7 +49,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Raw { node, which, .. } => Some(raw::page(app, &context, node, *which, width)),
         Overlay::PerNode { only_different, .. } => Some(per_node::page(&context, *only_different, width)),
         Overlay::CommandLog { .. } => Some(commands::page(app, &context, width)),
-        Overlay::Events { .. } => Some(events::page(&context, width)),
+        Overlay::Events { .. } => Some(app.page_memo.page(overlay, width, || events::page(&context, width))),
         Overlay::Action { .. } => Some(action::page(&app.session, width, layout, is_part_of_rolling(app))),
         Overlay::Changes { .. } => Some(changes::page(&app.session, width)),
         Overlay::Times { .. } => Some(times::page(app, &context, width)),
@@ -59,7 +60,9 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Answer { row, .. } => Some(matrix::answer(&app.session, *row, width, layout)),
         Overlay::Reboots { .. } => Some(matrix::reboots(&app.session, &context, width, layout)),
         Overlay::Fencing { .. } => Some(fencing::page(app, &context, width)),
-        Overlay::Why { .. } => Some(why::page(&app.session, &context, width, layout)),
+        Overlay::Why { .. } => {
+            Some(app.page_memo.page(overlay, width, || why::page(&app.session, &context, width, layout)))
+        }
         Overlay::Logs { .. } => Some(logs::page(app, &context, width)),
         Overlay::Copies { name, keep, .. } => Some(copies::page(app, &context, name, keep.as_ref(), width)),
         Overlay::History { .. } => Some(history::list_page(app, filter, width)),

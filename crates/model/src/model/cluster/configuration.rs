@@ -61,8 +61,12 @@ impl Cluster {
         let resource = self.configured_resource(id)?;
         let located = &self.readiness().rules()?.located;
         // A node can have an attribute for each resource.
-        let status = self.state().status.as_deref().filter(|_| located.has_rules(resource));
-        located.allows(resource, &NodeAttributes::of(resource, node, status), Some(now)).ok()
+        let attributes = if located.has_rules(resource) {
+            NodeAttributes::of(resource, node, self.state().status.as_deref())
+        } else {
+            NodeAttributes::of_name(node)
+        };
+        located.allows(resource, &attributes, Some(now)).ok()
     }
 
     /// The node with the newest constraints and options. That is the source of the status, unless it has yet to send those that

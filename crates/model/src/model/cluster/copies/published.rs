@@ -26,13 +26,15 @@ impl Cluster {
     /// The attribute of a node, or of the host of its bundle. The status lacks those of a node that is away.
     fn node_attribute(&self, node: &NodeName, name: &str) -> Option<&str> {
         let status = self.state().status.as_deref()?;
-        let is_owner =
-            |owner: &str| owner == node.as_str() || status.host_of(node).is_some_and(|host| host.as_str() == owner);
-        let shown = status.attributes.iter().find(|(owner, own, _)| is_owner(owner) && own == name);
+        let host = status.host_of(node);
+        let is_wanted = |owner: &str, own: &str| {
+            own == name && (owner == node.as_str() || host.is_some_and(|host| host.as_str() == owner))
+        };
+        let shown = status.attributes.iter().find(|(owner, own, _)| is_wanted(owner, own));
         shown.map(|(.., value)| value.as_str()).or_else(|| {
             let source = self.views().get(&self.state().source.as_ref()?.0)?;
             let mut permanent = source.node_attributes.as_ref()?.value.iter();
-            permanent.find(|(owner, own, _)| is_owner(owner) && own == name).map(|(.., value)| value.as_str())
+            permanent.find(|(owner, own, _)| is_wanted(owner, own)).map(|(.., value)| value.as_str())
         })
     }
 

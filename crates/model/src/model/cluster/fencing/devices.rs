@@ -70,7 +70,13 @@ impl Cluster {
 
     /// The fix, or the repair of a refuted device that it would start or use.
     pub fn safe_for_fencing(&self, fix: Fix) -> Fix {
-        if !fix.may_change_cluster() {
+        let may_start_or_use = |remedy: &Remedy| {
+            matches!(
+                remedy,
+                Remedy::Start(_) | Remedy::Cleanup(_) | Remedy::CleanupOn { .. } | Remedy::Fence(_) | Remedy::Action(_)
+            )
+        };
+        if !fix.names(may_start_or_use) {
             return fix;
         }
         for NodeDevice { target, .. } in self.refuted_devices() {

@@ -45,6 +45,13 @@ impl NodeAttributes {
         attributes
     }
 
+    /// All but its name is unknown.
+    pub(crate) fn of_name(node: &NodeName) -> Self {
+        let mut attributes = Self { values: BTreeMap::new(), has_transient: false };
+        attributes.set("#uname", node);
+        attributes
+    }
+
     /// `None`: the node does not have the attribute.
     pub fn get(&self, name: &str) -> Result<Option<&str>, MissingInput> {
         match self.values.get(name) {
