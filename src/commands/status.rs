@@ -25,7 +25,11 @@ pub(super) async fn status(
 ) -> Result<ExitCode, UserError> {
     let mut session = context.single_reading(args).await?;
     session.settle().await;
-    session.check(CheckScope::Failover).await;
+    if !args.json && !line && selection.part.is_none() {
+        session.check_with_open_incident(CheckScope::Failover).await;
+    } else {
+        session.check(CheckScope::Failover).await;
+    }
     if validate {
         if session.inner.is_read_only() {
             session.stop().await;
@@ -35,9 +39,6 @@ pub(super) async fn status(
         let effects = session.inner.validate_spares();
         session.perform(effects);
         session.check(CheckScope::Failover).await;
-    }
-    if !args.json && !line && selection.part.is_none() {
-        session.read_open_incident(CheckScope::Failover).await;
     }
     let (inner, cluster) = (&session.inner, session.inner.live());
     let title = inner.title().map(Text::as_str);

@@ -35,8 +35,7 @@ pub(super) async fn why(
 
 async fn read_trouble(session: &mut HeadlessSession) {
     session.settle().await;
-    session.check(CheckScope::Equipment).await;
-    session.read_open_incident(CheckScope::Equipment).await;
+    session.check_with_open_incident(CheckScope::Equipment).await;
     session.show_progress(None);
 }
 
@@ -95,8 +94,7 @@ async fn print_explanation(
     session.settle().await;
     session.inner.ask_databases();
     let checks = full_scope(session);
-    session.check(checks).await;
-    session.read_open_incident(checks).await;
+    session.check_with_open_incident(checks).await;
     session.catch_up().await;
     if let ExplanationScope::Resource(resource) = &scope {
         let effects = session.inner.explain(resource);

@@ -277,6 +277,10 @@ impl<A: Recipient> HeadlessSession<A> {
     pub(crate) async fn check(&mut self, scope: CheckScope) {
         let effects = self.inner.session_mut().check(scope);
         self.perform(effects);
+        self.await_checks().await;
+    }
+
+    async fn await_checks(&mut self) {
         let given = self.inner.session().query_limit();
         let limit = given.unwrap_or(CHECK_TIMEOUT);
         while self.inner.session().is_checking() {
@@ -291,6 +295,16 @@ impl<A: Recipient> HeadlessSession<A> {
         }
     }
 
+    /// Checks this once, and reads the open incident. A trouble that is known already is read beside the checks.
+    pub(crate) async fn check_with_open_incident(&mut self, scope: CheckScope) {
+        let effects = self.inner.session_mut().check(scope);
+        self.perform(effects);
+        if self.inner.session().live().newest_trouble().is_none() {
+            self.await_checks().await;
+        }
+        self.read_open_incident(scope).await;
+    }
+
     /// In trouble, reads the history of the connected nodes, and then what its open incident makes worth checking.
     pub(crate) async fn read_open_incident(&mut self, scope: CheckScope) {
         let session = self.inner.session();
@@ -298,7 +312,8 @@ impl<A: Recipient> HeadlessSession<A> {
             return;
         }
         if scope == CheckScope::Failover && session.context.defers_checks() {
-            return self.inner.session_mut().take_history(Err("the cluster is still working; see `hatui history`"));
+            self.inner.session_mut().take_history(Err("the cluster is still working; see `hatui history`"));
+            return self.await_checks().await;
         }
         let mut nodes = self.pool.nodes();
         nodes.retain(|node| session.live().views().get(&node.key).is_some_and(View::is_connected));
