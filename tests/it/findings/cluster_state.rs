@@ -263,7 +263,7 @@ fn fix(out_of_sync: u64, policies: &str) -> Vec<String> {
 #[test]
 fn standalone_ends_are_first_connected_again_where_drbd_discards_nothing() {
     let discard = [
-        "to keep the data of ha-node-1 (all changes on ha-node-2 since the disconnect are lost):",
+        "to keep the data of ha-node-1, or swap the nodes (all changes on ha-node-2 since the disconnect are lost):",
         "ha-node-2# drbdadm secondary store",
         "ha-node-2# drbdadm connect --discard-my-data store",
         "ha-node-1# drbdadm connect store",

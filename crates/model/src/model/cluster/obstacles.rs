@@ -9,7 +9,7 @@ use crate::model::tools::pacemaker::config::{LeftoverKind, REBUILD_BAN_PREFIX, S
 use crate::model::tools::pacemaker::member::{Health, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
 use crate::model::tools::pacemaker::restrictions::{Restriction, RestrictionOrigin};
-use crate::model::values::fixes::{Fix, Remedy, fix};
+use crate::model::values::fixes::{Fix, Premise, Remedy, fix};
 use crate::model::values::ids::{Count, NodeName, ResourceId};
 use crate::model::values::text::Text;
 
@@ -113,7 +113,7 @@ impl StartObstacle {
         let fix = match self {
             Self::MaintenanceMode => Fix::end_cluster_maintenance(),
             Self::StopAll => Fix::unset_option("stop-all-resources"),
-            Self::NoQuorum => Fix::start_missing_nodes(),
+            Self::NoQuorum => Fix::start_missing_nodes().implying(Premise::NodeIsStopped),
             Self::Node { node, state } => node_fix(node, *state),
             Self::ShuttingDown(node) => fix!["when it is down: ", Fix::start_node(node, "corosync pacemaker")],
             Self::NodeHealth(_) => Fix::advice(SHOW_HEALTH),

@@ -414,14 +414,13 @@ impl ReplicaSet {
     }
 
     /// The commands that discard the changes of one node, in order, and what is lost. They keep the copy of the Primary, if
-    /// there is only one.
+    /// there is only one. That can be the older copy, so the reverse is named too.
     fn discard_commands(&self, connection: &DrbdConnection) -> (String, Vec<String>) {
         let mut ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         if self.is_primary(&connection.b) && !self.is_primary(&connection.a) {
             ends.reverse();
         }
         let [(kept, kept_state), (other, other_state)] = ends;
-        let swap = if self.is_primary(kept) == self.is_primary(other) { ", or swap the nodes" } else { "" };
         let policies = if self.may_discard(connection).len() > 1 {
             "first remove any after-sb-* policy (it overrides --discard-my-data); "
         } else {
@@ -438,6 +437,6 @@ impl ReplicaSet {
         if *kept_state == Some(ConnectionState::StandAlone) {
             commands.push(self.drbdadm_on(kept, &["connect"]));
         }
-        (format!("{policies}to keep the data of {kept}{swap} ({lost})"), commands)
+        (format!("{policies}to keep the data of {kept}, or swap the nodes ({lost})"), commands)
     }
 }

@@ -81,7 +81,7 @@ pub(super) fn outside_pacemaker(name: &DrbdName, primary: Option<&NodeName>) -> 
 }
 
 fn demotion(name: &DrbdName, node: &NodeName) -> Fix {
-    fix![format!("unmount its file system; then on {node}: "), argv!["drbdadm", "secondary", name]]
+    fix![format!("if it is mounted, unmount it; then on {node}: "), argv!["drbdadm", "secondary", name]]
 }
 
 /// DRBD resources of Pacemaker whose real role on a node is not the one that it has recorded.

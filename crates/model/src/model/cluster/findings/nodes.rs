@@ -78,8 +78,13 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
                     let view = context.cluster.connected_view(name);
                     let has_stopped = view.is_some_and(|view| view.runs_pacemaker() == Some(false));
                     let cause = if has_stopped { format!("{word}: {cause}") } else { word.to_owned() };
+                    let effect = if context.state.is_partitioned() && !has_stopped {
+                        "With quorum on its own side, it runs resources that this status does not show"
+                    } else {
+                        "It gets no resource until it has joined the cluster"
+                    };
                     warning(Rule::NodeOffline, name, format!("{name} up, {state}"))
-                        .meaning(format!("{cause}. It gets no resource until it has joined the cluster"))
+                        .meaning(format!("{cause}. {effect}"))
                         .help(help)
                 }
                 None if let Some(host) = other_host_name(context, name) => warning(

@@ -4,7 +4,7 @@
 //! that leaves causes two rings for a moment.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
 use super::finding::Finding;
@@ -16,9 +16,10 @@ use crate::model::reports::connection::{Feed, Freshness};
 use crate::model::reports::view::Stamped;
 use crate::model::state::Partition;
 use crate::model::tools::corosync::{QuorumStatus, Voter};
+use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
 use crate::model::tools::pacemaker::status::Dc;
 use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix};
-use crate::model::values::ids::{NodeName, RingId};
+use crate::model::values::ids::{NodeName, ResourceId, RingId};
 use crate::wire::NodeKey;
 
 pub(super) const SET_TWO_NODE: &str = "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R";
@@ -60,17 +61,30 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     } else {
         "repair the network between the partitions; check with: corosync-cfgtool -s"
     };
+    // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
+    // a lost node counts until its data is old.
+    let overlap = rings.iter().enumerate().any(|(at, one)| {
+        rings.iter().skip(at + 1).any(|other| one.members.intersection(&other.members).next().is_some())
+    });
+    let confirm = fix![
+        "if fencing fails, power off all nodes on one side, and confirm that: ",
+        Remedy::ConfirmOff("NODE".into())
+    ];
+    let is_unfenced = context.status_options().is_some_and(|options| options.fencing_enabled == Some(false));
+    let twice = if overlap { Vec::new() } else { services_on_several_sides(context, &rings) };
     let mut finding = critical(Rule::SplitCluster, Topic::Cluster, title)
         .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(context.now))
         .meaning(format!("{meaning}. The sides are {}", list(&sides)))
         .help(Fix::advice(repair))
-        .help(
-            fix![
-                "if fencing fails, power off all nodes on one side, and confirm that: ",
-                Remedy::ConfirmOff("NODE".into())
-            ]
-            .without_keys(),
-        );
+        .help(if is_unfenced {
+            Fix::advice("nothing is fenced, so until then only one side may run: stop the stack on the other nodes")
+        } else {
+            confirm.without_keys()
+        });
+    if !twice.is_empty() {
+        let verb = if twice.len() == 1 { "runs" } else { "run" };
+        finding.extend_title(&format!("{} {verb} on more than one side", list(&twice)));
+    }
     for (key, stamped) in reports {
         let ring = stamped.value.ring.as_ref().map_or("unknown", RingId::as_str);
         let names: Vec<&str> = stamped.value.members.iter().map(|voter| voter.name.as_str()).collect();
@@ -82,11 +96,6 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let title = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
         finding = context.with_evidence(Feed::Corosync, finding, title);
     }
-    // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
-    // a lost node counts until its data is old.
-    let overlap = rings.iter().enumerate().any(|(at, one)| {
-        rings.iter().skip(at + 1).any(|other| one.members.intersection(&other.members).next().is_some())
-    });
     if !overlap {
         return vec![raise(finding)];
     }
@@ -96,6 +105,24 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         return Vec::new();
     }
     vec![raise_after(finding, Freshness::SILENT.as_secs())]
+}
+
+/// The services for one node that the status of several sides shows as started on a member of that side.
+fn services_on_several_sides<'a>(context: &RuleContext<'a>, sides: &[&Partition]) -> Vec<&'a ResourceId> {
+    let mut counts: BTreeMap<&ResourceId, usize> = BTreeMap::new();
+    for side in sides {
+        let mut views = context.fresh(Feed::Pacemaker).filter(|(key, _)| side.sources.contains(key));
+        let Some(status) = views.find_map(|(_, view)| view.status()) else { continue };
+        let is_started_here = |part: &Primitive| {
+            part.role == Role::Started
+                && !part.is_fence_device()
+                && part.on.iter().any(|node| side.members.contains(node))
+        };
+        for service in status.resources.iter().filter(|item| matches!(item, Item::Primitive(_) | Item::Group(_))) {
+            *counts.entry(service.id()).or_default() += usize::from(service.primitives().any(is_started_here));
+        }
+    }
+    counts.into_iter().filter(|(_, sides)| *sides > 1).map(|(id, _)| id).collect()
 }
 
 fn names_in<'a>(context: &'a RuleContext<'_>, partition: &'a Partition) -> Vec<&'a str> {

@@ -101,7 +101,7 @@ fn lost_connection(
                 if connection.split_reported { "" } else { ". A disconnect by hand looks the same as a split brain" };
             let finding = critical(Rule::DrbdSplitBrain, &subject, title)
                 .meaning(format!(
-                    "Do not fail over the service now: the other copy misses the latest writes{caveat}{}. Before the \
+                    "Do not fail over the service now: each copy can have writes that the other lacks{caveat}{}. Before the \
                      changes of a node are discarded, stop its services",
                     undetected_note(context)
                 ))
