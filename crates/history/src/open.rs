@@ -10,7 +10,7 @@ use super::timeline::Timeline;
 use super::warnings::lines_of_stack;
 use super::{History, period};
 use crate::model::cluster::open_incident::{
-    PastFailure, PastFault, PastIncident, PastIncidents, PastLine, PastStart, START_UP,
+    LONGEST_ROUND, PastFailure, PastFault, PastIncident, PastIncidents, PastLine, PastStart, START_UP,
 };
 use crate::model::units::millis;
 use crate::model::{Failure, NodeName, ResourceId, Text};
@@ -19,6 +19,9 @@ use crate::wire::Stamp;
 
 /// The most kinds of failures that an incident keeps.
 const MOST_FAILURES: usize = 20;
+
+/// The most other incidents between two rounds of a fencing loop.
+const MOST_BETWEEN_ROUNDS: usize = 20;
 
 const NOT_RUNNING: u32 = 7;
 
@@ -130,9 +133,10 @@ fn join_loops(incidents: impl Iterator<Item = PastIncident>) -> Vec<PastIncident
     for next in incidents {
         let repeats = |earlier: &PastIncident| {
             let first = next.failures.first().map(|first| first.failure.key());
-            earlier.fencing_failures().any(|past| Some(past.failure.key()) == first)
+            let mut recent = earlier.fencing_failures().filter(|past| next.began.since(past.last) <= LONGEST_ROUND);
+            recent.any(|past| Some(past.failure.key()) == first)
         };
-        let Some(position) = all.iter().rposition(repeats) else {
+        let Some(position) = (0..all.len()).rev().take(MOST_BETWEEN_ROUNDS).find(|at| repeats(&all[*at])) else {
             all.push(next);
             continue;
         };

@@ -179,7 +179,7 @@ impl Records {
         });
     }
 
-    pub(crate) fn add_log_line(&mut self, node: &NodeName, log: &str, line: &str) {
+    pub fn add_log_line(&mut self, node: &NodeName, log: &str, line: &str) {
         let logs = &mut self.nodes.entry(node.clone()).or_default().logs;
         let log = logs.entry(LogName { file: log.to_owned(), part: 0 }).or_default();
         self.log_bytes += parsed::log_line(line).map_or(0, |line| log.add(line));

@@ -348,24 +348,6 @@ fn start_by_another_dc_can_hide_an_earlier_one() {
 }
 
 #[test]
-fn rounds_of_a_fencing_loop_are_one_open_incident() {
-    let round = |minute: u32| {
-        format!(
-            "2026-10-24T03:{minute}:00+00:00 a pacemaker-controld[1]: notice: Result of stop operation for db on a: error
-             2026-10-24T03:{minute}:01+00:00 b pacemaker-schedulerd[1]: warning: Cluster node a will be fenced: db failed there
-             2026-10-24T03:{minute}:05+00:00 b pacemaker-controld[1]: notice: Peer a was terminated (reboot) by b on behalf of pacemaker-controld.1: OK
-             2026-10-24T03:{minute}:07+00:00 b pacemaker-controld[1]: notice: Result of start operation for db on b: ok
-             2026-10-24T03:{minute}:50+00:00 b pacemaker-controld[1]: notice: Node a state is now member
-             "
-        )
-    };
-    let history = history(&["2026-10-24T03:00:00"], &[10, 20, 30].map(round).concat());
-    let past = history.past_incidents().all;
-    assert_eq!((history.incidents.len(), past.len()), (3, 1), "{past:#?}");
-    assert_eq!((past[0].fenced.len(), past[0].failures[0].ended), (3, utc("2026-10-24T03:10:00")));
-}
-
-#[test]
 fn request_to_stop_corosync_counts_only_for_its_node() {
     for (id, certainty) in [(1, CauseCertainty::Certain), (3, CauseCertainty::Inferred)] {
         let log = format!(
@@ -384,4 +366,22 @@ fn warnings_beyond_the_listed_ones_are_counted() {
         |number| format!("2026-10-24T03:00:00+00:00 b pacemaker-attrd[1]: warning: No value for name{number}x\n");
     let history = history(&[], &(0..500).map(line).collect::<String>());
     assert_eq!((history.warnings.len(), history.warning_count()), (201, 500));
+}
+
+#[test]
+fn rounds_of_a_fencing_loop_are_one_open_incident() {
+    let round = |minute: u32| {
+        format!(
+            "2026-10-24T03:{minute}:00+00:00 a pacemaker-controld[1]: notice: Result of stop operation for db on a: error
+             2026-10-24T03:{minute}:01+00:00 b pacemaker-schedulerd[1]: warning: Cluster node a will be fenced: db failed there
+             2026-10-24T03:{minute}:05+00:00 b pacemaker-controld[1]: notice: Peer a was terminated (reboot) by b on behalf of pacemaker-controld.1: OK
+             2026-10-24T03:{minute}:07+00:00 b pacemaker-controld[1]: notice: Result of start operation for db on b: ok
+             2026-10-24T03:{minute}:50+00:00 b pacemaker-controld[1]: notice: Node a state is now member
+             "
+        )
+    };
+    let history = history(&["2026-10-24T03:00:00"], &[10, 15, 20, 50].map(round).concat());
+    let past = history.past_incidents().all;
+    assert_eq!((history.incidents.len(), past.len()), (4, 2), "{past:#?}");
+    assert_eq!((past[0].fenced.len(), past[0].failures[0].ended), (3, utc("2026-10-24T03:10:00")));
 }

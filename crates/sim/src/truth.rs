@@ -188,6 +188,11 @@ impl Sim {
         self.world.misconfigured.insert((node, resource.to_owned()));
     }
 
+    /// Each stop of a resource fails on a node from now on, so that the node is fenced.
+    pub fn break_stop(&mut self, node: usize, resource: &str) {
+        self.world.unstoppable.insert((node, resource.to_owned()));
+    }
+
     /// A program is deleted on a node. What it has started keeps running.
     pub fn remove_program(&mut self, node: usize, path: &str) {
         self.world.scenario.node[node].lacks.push(path.to_owned());

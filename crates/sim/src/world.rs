@@ -192,6 +192,8 @@ pub(super) struct World {
     pub(super) fence_broken: BTreeSet<Ix>,
     /// The resources that refuse their configuration on a node. Only a start shows that.
     pub(super) misconfigured: BTreeSet<(Ix, String)>,
+    /// The resources whose stop fails on a node.
+    pub(super) unstoppable: BTreeSet<(Ix, String)>,
     /// What the disks of the nodes have of a rolling maintenance.
     pub(super) rolling: BTreeMap<Ix, super::rolling::RollingFiles>,
     pub(super) disks: Vec<SimDrbd>,
@@ -244,6 +246,7 @@ impl World {
             flaps: BTreeMap::new(),
             fence_broken: BTreeSet::new(),
             misconfigured: BTreeSet::new(),
+            unstoppable: BTreeSet::new(),
             rolling: BTreeMap::new(),
             disks: SimDrbd::all(scenario),
             runs: BTreeMap::new(),

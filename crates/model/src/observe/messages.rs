@@ -39,8 +39,8 @@ pub fn first_characters(text: &str, most: usize) -> &str {
 }
 
 /// A message of any wording, without secrets. Pacemaker quotes the CIB in errors, so the message ends where XML begins.
-pub fn public_message(whole: &str) -> Text {
-    let message = first_characters(whole, MOST_READ);
+pub fn public_message(message: &str) -> Text {
+    let message = first_characters(message, MOST_READ);
     let first_value = message.find("=\"").filter(|value| message.find('<').is_some_and(|tag| tag < *value));
     let end = [first_value, message.find("value=\""), message.find("value='"), message.find("@value=")]
         .into_iter()
@@ -48,15 +48,17 @@ pub fn public_message(whole: &str) -> Text {
         .min();
     let prose = end.and_then(|end| message.get(..end)).unwrap_or(message);
     let cleaned = Text::foreign(&prose.split_whitespace().collect::<Vec<_>>().join(" "));
-    let surplus = cleaned.chars().count().saturating_sub(MOST_SHOWN);
-    let mark = if end.is_some() || message.len() < whole.len() { "…" } else { "" };
-    if surplus == 0 {
-        return if mark.is_empty() { cleaned } else { Text::from(format!("{cleaned}{mark}")) };
+    let shown = first_characters(&cleaned, MOST_SHOWN);
+    // A cut can leave a secret unrecognized, so nothing near it is shown.
+    if end.is_some() || message.chars().count() == MOST_READ {
+        return Text::from(format!("{shown}…"));
+    }
+    if shown.len() == cleaned.len() {
+        return cleaned;
     }
     // A message ends with its reason.
-    let start = first_characters(&cleaned, MOST_SHOWN - END_SHOWN);
-    let rest: String = cleaned.chars().skip(MOST_SHOWN - END_SHOWN + surplus).collect();
-    Text::from(format!("{start}…{rest}{mark}"))
+    let reason: String = cleaned.chars().skip(cleaned.chars().count() - END_SHOWN).collect();
+    Text::from(format!("{}…{reason}", first_characters(&cleaned, MOST_SHOWN - END_SHOWN)))
 }
 
 #[cfg(test)]
@@ -68,5 +70,11 @@ mod tests {
         let shown = public_message(&format!("cannot open {}: No such file", "/folder".repeat(60)));
         assert!(shown.starts_with("cannot open /folder") && shown.ends_with("/folder: No such file"), "{shown}");
         assert_eq!(shown.chars().count(), MOST_SHOWN + 1);
+    }
+
+    #[test]
+    fn secret_at_the_cut_is_not_shown() {
+        let shown = public_message(&format!("{} pg://shop:hunter2hunter2@db", "a".repeat(MOST_READ - 20)));
+        assert!(!shown.contains("hunter"), "{shown}");
     }
 }

@@ -162,6 +162,9 @@ impl World {
                     operation.task == AgentTask::Start && self.misconfigured.contains(&(node, operation.rsc.clone()));
                 let refused =
                     refused.or(missing).or_else(|| is_misconfigured.then(|| "invalid configuration".to_owned()));
+                let is_stuck =
+                    operation.task == AgentTask::Stop && self.unstoppable.contains(&(node, operation.rsc.clone()));
+                let refused = refused.or_else(|| is_stuck.then(|| "still running".to_owned()));
                 return self.record_operation(node, operation, refused.as_deref());
             }
             AgentResult::Retries if waited < self.timeout(&operation) => {

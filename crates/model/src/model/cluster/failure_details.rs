@@ -34,6 +34,8 @@ pub struct FailureDetails {
 pub enum UnitJournal {
     /// The first error, and the last one if that is another.
     Errors(Vec<Text>),
+    /// The same, as they were read before. The journal could not be read again.
+    EarlierErrors(Vec<Text>),
     /// It has no error, and ends with this line.
     LastLine(Text),
     Empty,
@@ -49,10 +51,19 @@ pub struct RecordedOperations {
 }
 
 impl UnitJournal {
+    /// The state after a further reading.
+    pub(in crate::model) fn followed_by(self, next: Self) -> Self {
+        match (self, next) {
+            (Self::Errors(lines) | Self::EarlierErrors(lines), Self::Unread(_)) => Self::EarlierErrors(lines),
+            (_, next) => next,
+        }
+    }
+
     pub(crate) fn lines(&self) -> Vec<LoggedLine> {
         let text = match self {
-            Self::Errors(lines) => {
-                return lines.iter().map(|line| LoggedLine::new("journal", line, LineWeight::Error)).collect();
+            Self::Errors(lines) | Self::EarlierErrors(lines) => {
+                let writer = if matches!(self, Self::Errors(_)) { "journal" } else { "journal, as read earlier" };
+                return lines.iter().map(|line| LoggedLine::new(writer, line, LineWeight::Error)).collect();
             }
             Self::LastLine(line) => format!("no error; last line: {line}"),
             Self::Empty => "no entry of that time".to_owned(),

@@ -119,7 +119,7 @@ fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
         [one] if one.rule == Rule::ResourceDown && cause.rule.is_stop() => HeaderLine::of(one),
         _ if cause.severity == group.severity && services.is_empty() => HeaderLine::of(cause),
         _ if cause.severity == group.severity => HeaderLine::of(cause).and(&group.size_clause),
-        [] if cause.rule == Rule::FirstFailure => HeaderLine::of(cause),
+        [] if cause.rule == Rule::FirstFailure => HeaderLine::of(worst).after(&format!("{}; now ", cause.title)),
         [] if worst.rule == Rule::NoFailover => HeaderLine::Other(format!("no failover: {}", cause.title)),
         [] => HeaderLine::of(worst).and(&format!("; cause: {}", cause.title)),
         [one] => match &one.subject {

@@ -22,7 +22,7 @@ const SAME_MOMENT: Duration = Duration::from_secs(3);
 pub const START_UP: Duration = Duration::from_mins(1);
 
 /// From a fencing to the next failure of its node, with a boot in between.
-const LONGEST_ROUND: Duration = Duration::from_mins(10);
+pub const LONGEST_ROUND: Duration = Duration::from_mins(10);
 
 /// For so long, a running operation counts as progress.
 const YOUNG_OPERATION: Duration = Duration::from_secs(15);
@@ -250,7 +250,7 @@ impl Cluster {
         } else if keeps_down {
             OpenReason::ChangeKeepsServiceDown
         } else if incident.failures.iter().any(stands)
-            || incident.fencing_failures().any(|past| self.is_out(&past.failure.node))
+            || incident.fencing_failures().any(|past| self.is_out_for(incident, past))
         {
             OpenReason::Failure
         } else {
@@ -264,6 +264,17 @@ impl Cluster {
         let mut services = self.state().status.iter().flat_map(|status| &status.resources);
         self.has_finding(Rule::ClusterDown)
             || services.any(|service| service.has_part(id) && service.is_down(&self.absent_nodes(now)))
+    }
+
+    /// Whether the node of a failure is out for it. After its return, only a failure that repeats counts, or a fencing soon after.
+    pub(in crate::model) fn is_out_for(&self, incident: &PastIncident, past: &PastFailure) -> bool {
+        let node = &past.failure.node;
+        let mut failures = self.state().status.iter().flat_map(|status| &status.failures);
+        let fenced = self.standing_fencing(node).and_then(|event| self.time_of_fencing(event));
+        self.is_out(node)
+            && (!incident.returned.contains(node)
+                || failures.any(|own| own.key() == past.failure.key())
+                || fenced.is_some_and(|at| at.since(past.last) < LONGEST_ROUND))
     }
 
     fn is_out(&self, node: &NodeName) -> bool {

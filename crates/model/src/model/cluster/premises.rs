@@ -7,7 +7,7 @@ use crate::model::state::VolumeCopy;
 use crate::model::state::replicas::{ReplicaSet, ReplicaVolume};
 use crate::model::tools::drbd::replication::DiskState;
 use crate::model::tools::pacemaker::member::NodeKind;
-use crate::model::tools::pacemaker::status::{FenceEvent, FenceStatus};
+use crate::model::tools::pacemaker::status::FenceStatus;
 use crate::model::values::fixes::{Fix, Premise, argv, fix};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::units::joined;
@@ -90,7 +90,10 @@ impl Cluster {
             return PremiseState::Holds;
         }
         let events = || status.fencing.iter().flatten().filter(|event| event.target == *node);
-        if events().any(|event| event.status == FenceStatus::Pending) && events().any(FenceEvent::has_fenced) {
+        // A confirmation by hand has no node as its delegate.
+        let last = events().find(|event| event.has_fenced()).and_then(|event| event.delegate.as_ref());
+        let has_worked = last.is_some_and(|delegate| status.member(delegate).is_some());
+        if has_worked && events().any(|event| event.status == FenceStatus::Pending) {
             let wait = format!("wait for the fencing, because the last one of {node} has worked; progress: ");
             return PremiseState::Refuted(fix![wait, argv!["stonith_admin", "--history", node, "--verbose"]]);
         }
@@ -101,9 +104,9 @@ impl Cluster {
         let identities = &self.readiness().inspection.identities;
         match self.device_state(device, node) {
             Some(own) if own.target.selects_reported_machine(identities) => {
-                PremiseState::Refuted(Fix::advice(format!(
-                    "{device} selects the right machine, so find out why its platform does not switch or report it"
-                )))
+                let open =
+                    format!("{device} selects the right machine, so find out why its platform does not switch it");
+                PremiseState::Refuted(Fix::joined([Fix::advice(open), own.target.verification_after_repair()]))
             }
             _ => PremiseState::Unknown,
         }

@@ -379,9 +379,10 @@ impl<'a> CauseSearch<'a> {
         let has_caused_it = incident.fencing_failures().any(|past| {
             let Failure { node: failed_on, task, resource, .. } = &past.failure;
             let is_named = decision.is_some_and(|(_, decision)| mentions(&decision.reason, resource));
-            failed_on == node && (task.as_deref() == Some("stop") || is_named)
+            failed_on == node
+                && (task.as_deref() == Some("stop") || is_named)
+                && self.cluster.is_out_for(incident, past)
         });
-        // A node that is lost after its return has a trouble of its own.
         let fails_again = self.status.failures.iter().any(|failure| failure.node == *node);
         let is_for_it = has_caused_it && (fails_again || self.cluster.standing_fencing(node).is_some());
         self.first_of(Rule::FirstFailure).filter(|_| is_for_it && self.status.failed_fencing(node).is_none())

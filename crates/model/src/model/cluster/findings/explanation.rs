@@ -386,7 +386,10 @@ impl<'a> OpenIncident<'a> {
         });
         let blank = self.comparisons().filter_map(|own| own.blank_disk_fix.as_ref());
         // A first failure is over, and what ends the trouble belongs to the state that it has left.
-        let to_end = if cause.rule == Rule::FirstFailure { &cluster.findings()[self.group.worst()] } else { cause };
+        let is_left =
+            |position: &&usize| cluster.outline().link(**position).is_some_and(|link| link.direct == link.first);
+        let left = self.group.members.iter().find(is_left).filter(|_| cause.rule == Rule::FirstFailure);
+        let to_end = left.map_or(cause, |position| &cluster.findings()[*position]);
         let mut steps: Vec<Fix> = blank
             .chain(lacking.flat_map(|comparison| &comparison.fixes))
             .take(1)

@@ -24,12 +24,15 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
             _ => Remedy::StartCluster,
         };
         let Some(obstacle) = context.cluster.return_obstacles(node, context.now).into_iter().next() else { continue };
+        if view.is_none() && obstacle.harm != ReturnHarm::SameFailure && context.has_quorum() != Some(true) {
+            continue;
+        }
         let is_return = |step: &Fix| step.names(|named| *named == remedy || *named == own!["cluster", "start", node]);
         for result in &mut *results {
             let RuleOutcome::Found(problem, _) = result else { continue };
             let is_about_it = (problem.rule.is_stack_down() || problem.rule == Rule::NodeStandby)
                 && (problem.subject == Topic::Cluster || problem.subject.involves(node));
-            let position = problem.steps.iter().position(is_return);
+            let position = problem.steps.iter().position(is_return).filter(|_| view.is_some() || is_about_it);
             let Some(position) = position.or((is_about_it && !problem.steps.is_empty()).then_some(0)) else { continue };
             // One firewall can stand against several nodes.
             if problem.steps.contains(&obstacle.fix) && problem.subject == Topic::Cluster {

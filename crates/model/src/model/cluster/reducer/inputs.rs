@@ -153,9 +153,10 @@ impl Cluster {
                 Some(known) if log.failure.is_some() => known.failure = log.failure,
                 _ => drop(details.logs.insert(key, log)),
             },
-            QueryAnswer::Journal(key, UnitJournal::Unread(_))
-                if matches!(details.journals.get(&key), Some(UnitJournal::Errors(_))) => {}
-            QueryAnswer::Journal(key, journal) => drop(details.journals.insert(key, journal)),
+            QueryAnswer::Journal(key, journal) => {
+                let known = details.journals.remove(&key).unwrap_or(UnitJournal::Empty);
+                details.journals.insert(key, known.followed_by(journal));
+            }
             QueryAnswer::LogsInUse(keys) => {
                 details.logs.retain(|key, _| keys.contains(key));
                 details.journals.retain(|key, _| keys.contains(key));

@@ -380,17 +380,24 @@ impl DeviceTarget {
 
     /// The fix of a refuted device, one step per line. The operator's word is no part of it, because that names the refuted plug.
     pub(crate) fn steps_after_refutation(&self) -> [Fix; 2] {
-        let verification = if self.can_follow {
+        [self.correction(), self.verification_after_repair().implying(self.wrong_plug())]
+    }
+
+    pub(crate) fn verification_after_repair(&self) -> Fix {
+        if self.can_follow {
             fix!["then verify it: ", shell!["drill", "--only", "shutdown"]]
         } else {
             Fix::advice("then test it by hand; the fencing board has the command that stores the result")
-        };
-        [self.correction(), verification]
+        }
+    }
+
+    fn wrong_plug(&self) -> Premise {
+        Premise::PlugIsWrong { device: self.id.clone(), node: self.node.clone() }
     }
 
     pub(crate) fn correction(&self) -> Fix {
         Fix::advice(format!("correct the plug or address of {}, which is now {}", self.id, self.machine()))
-            .assuming(Premise::PlugIsWrong { device: self.id.clone(), node: self.node.clone() })
+            .assuming(self.wrong_plug())
     }
 
     pub fn fix_after_refutation(&self) -> Fix {
