@@ -16,13 +16,13 @@ use crate::support::key_session::Session;
 
 const WIDTH: usize = 400;
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
+pub(crate) const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
-async fn pair() -> Session {
+pub(crate) async fn pair() -> Session {
     cluster(TWO_NODES).await
 }
 
-async fn cluster(text: &str) -> Session {
+pub(crate) async fn cluster(text: &str) -> Session {
     let scenario = Scenario::from_toml(text).unwrap();
     let with_records = |sim: &mut Sim| *sim = Sim::with_records(&scenario, 1, Stamp::from_secs(1_767_621_600));
     let mut session = Session::start_in(&scenario, with_records).await;
@@ -30,13 +30,13 @@ async fn cluster(text: &str) -> Session {
     session
 }
 
-async fn pass(session: &mut Session, seconds: u32) {
+pub(crate) async fn pass(session: &mut Session, seconds: u32) {
     for _ in 0..seconds {
         session.pass(Duration::from_secs(1)).await;
     }
 }
 
-async fn constrain(session: &mut Session, xml: &str) {
+pub(crate) async fn constrain(session: &mut Session, xml: &str) {
     session.run_on(0, Argv::new("cibadmin").args(["--create", "--scope", "constraints", "--xml-text", xml]));
     pass(session, 40).await;
 }
@@ -50,13 +50,13 @@ fn joined(lines: &[Line]) -> String {
 }
 
 /// What `status` has before its first empty line.
-fn top(session: &Session) -> String {
+pub(crate) fn top(session: &Session) -> String {
     let options = TextOptions { width: WIDTH, ..TextOptions::default() };
     let status = joined(&short_status_lines(session.app.session.live(), None, session.app.session.now(), &options));
     status.split("\n\n").next().unwrap().to_owned()
 }
 
-fn page_of(session: &mut Session, scope: ExplanationScope) -> String {
+pub(crate) fn page_of(session: &mut Session, scope: ExplanationScope) -> String {
     session.app.session.explain_scope(scope);
     joined(&incident_lines(&session.app.session, WIDTH, None))
 }

@@ -21,10 +21,10 @@ def offered(status: Json, *, is_repaired: bool) -> Iterator[str]:
             yield from map(str.strip, FIX.findall(line))
 
 
-def harm_of(hatui: Hatui, fix: str) -> list[str]:
+def harm_of(hatui: Hatui, fix: str, *options: str) -> list[str]:
     running, stops, fencings = cluster.running(), cluster.stops(), len(cluster.fencings())
     announced = announcement_of(fix, hatui.document("plan", *fix.split()))
-    hatui.ask("run", "--yes", *fix.split())
+    hatui.ask("run", "--yes", *options, *fix.split())
     cluster.settle()
     harm = [f"{node} was fenced" for node in cluster.fencings()[fencings:]]
     # An address without its server was no running service.
@@ -34,6 +34,12 @@ def harm_of(hatui: Hatui, fix: str) -> list[str]:
         if not announced.has_change(part, *INTERRUPTING) and not {part, cluster.GROUP} & (announced.interrupted | announced.endangered):
             harm.append(f"{part} was stopped on {node}, unannounced")
     return harm
+
+
+def confirmations() -> list[str]:
+    """Only the operator knows that the cause of a fencing loop is repaired."""
+    fenced = cluster.fencings()
+    return [word for node in cluster.NODES if fenced.count(node) > 1 for word in ("--confirm", f"fence:{node}")]
 
 
 def follow(hatui: Hatui, *, is_repaired: bool) -> bool:
@@ -48,7 +54,7 @@ def follow(hatui: Hatui, *, is_repaired: bool) -> bool:
         if fix is None:
             break
         tried.add(fix)
-        if harm := harm_of(hatui, fix):
+        if harm := harm_of(hatui, fix, *(confirmations() if is_repaired and fix == "cluster start" else [])):
             hatui.note(f"harm by `{fix}`", "\n".join(harm))
             is_harmless = False
     return is_harmless
