@@ -117,7 +117,7 @@ async fn failed_stop_ranks_above_its_fencing_and_stays() {
     session.demo.with_sim(|sim| sim.break_stop(1, "web-app"));
     session.run_on(0, Argv::new("crm_resource").args(["--ban", "-r", "web", "-N", "ha-node-2"]));
     until_found(session, "node-offline").await;
-    pass(session, 8).await;
+    pass(session, 14).await;
     let records = |age: u64| {
         [
             (
