@@ -44,7 +44,7 @@ async fn top_after_failure(lines: &'static [&'static str]) -> String {
         argv.arguments().iter().find(|argument| *argument == "hatui-agent-log")?;
         let result = "pacemaker-controld[1]: notice: Result of monitor operation for web-app on ha-node-1: error";
         let all = lines.iter().chain([&result]).map(|line| format!("2026-01-05T14:00:00+0000 ha-node-1 {line}\n"));
-        Some(all.collect::<String>().into())
+        Some(all.collect())
     });
     inject(session, FaultTarget::Resource("web-app".to_owned()));
     pass(session, 40).await;
