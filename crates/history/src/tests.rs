@@ -383,5 +383,5 @@ fn rounds_of_a_fencing_loop_are_one_open_incident() {
     let history = history(&["2026-10-24T03:00:00"], &[10, 15, 20, 50].map(round).concat());
     let past = history.past_incidents().all;
     assert_eq!((history.incidents.len(), past.len()), (4, 2), "{past:#?}");
-    assert_eq!((past[0].fenced.len(), past[0].failures[0].ended), (3, utc("2026-10-24T03:10:00")));
+    assert_eq!((past[0].fenced.len(), past[0].failures[0].ended.secs()), (3, utc("2026-10-24T03:10:00").secs()));
 }
