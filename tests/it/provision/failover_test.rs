@@ -297,8 +297,11 @@ fn records_are_numbered_and_written_to_the_volume_only() {
     let Some(sandbox) = Sandbox::start() else { return };
     sandbox.shell("mkdir -p /run/volume && mount -t tmpfs tmpfs /run/volume");
     let writer = writer_argv("/run/volume");
-    // The standard input of the writer stays open for a second.
-    let held = Argv::new("sh").args(["-c", "{ cat; sleep 1; } | \"$@\"", "sh"]);
+    // The standard input of the writer stays open until its first new record.
+    sandbox.shell("mkfifo /run/written");
+    let script = r#"{ cat; cat /run/written; } | "$@" |
+        { read -r found && echo "$found" && read -r new && echo "$new"; : >/run/written; cat; }"#;
+    let held = Argv::new("bash").args(["-o", "pipefail", "-c", script, "bash"]);
     let held = held.args(writer.as_slice().iter().cloned()).with_input(writer.input());
     let run = || {
         let (code, output) = sandbox.run(&held, b"");
