@@ -12,7 +12,7 @@ pub fn seeds(usual: u64) -> Range<u64> {
     first_seed()..first_seed() + number("HATUI_SEEDS").unwrap_or(usual)
 }
 
-/// The number of random cases of a costly test: `first` of them, or `all` with `HATUI_MORE_SEEDS`, which `.ci/run` sets.
+/// The number of random cases of a costly test: `first` of them, or `all` with `HATUI_MORE_SEEDS`, which `.ci/run --long seeds` sets.
 pub fn case_count(first: u32, all: u32) -> u32 {
     if std::env::var_os("HATUI_MORE_SEEDS").is_some() { all } else { first }
 }
