@@ -249,9 +249,7 @@ impl Cluster {
             OpenReason::FailureOfDownService
         } else if keeps_down {
             OpenReason::ChangeKeepsServiceDown
-        } else if incident.failures.iter().any(stands)
-            || incident.fencing_failures().any(|past| self.is_out_for(incident, past))
-        {
+        } else if incident.failures.iter().any(stands) || self.failures_that_keep_out(incident).next().is_some() {
             OpenReason::Failure
         } else {
             incident.missing_node.as_ref().filter(|node| self.is_out(node))?;
@@ -266,8 +264,16 @@ impl Cluster {
             || services.any(|service| service.has_part(id) && service.is_down(&self.absent_nodes(now)))
     }
 
-    /// Whether the node of a failure is out for it. After its return, only a failure that repeats counts, or a fencing soon after.
-    pub(in crate::model) fn is_out_for(&self, incident: &PastIncident, past: &PastFailure) -> bool {
+    /// The failures of an incident for which their nodes were fenced, and are still out.
+    pub(in crate::model) fn failures_that_keep_out<'a>(
+        &self,
+        incident: &'a PastIncident,
+    ) -> impl Iterator<Item = &'a Failure> {
+        incident.fencing_failures().filter(|past| self.is_out_for(incident, past)).map(|past| &past.failure)
+    }
+
+    /// After the return of a node, only a failure that repeats counts, or a fencing soon after.
+    fn is_out_for(&self, incident: &PastIncident, past: &PastFailure) -> bool {
         let node = &past.failure.node;
         let mut failures = self.state().status.iter().flat_map(|status| &status.failures);
         let fenced = self.standing_fencing(node).and_then(|event| self.time_of_fencing(event));

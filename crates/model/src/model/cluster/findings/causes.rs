@@ -16,7 +16,7 @@ use crate::model::tools::logs::mentions;
 use crate::model::tools::pacemaker::config::Score;
 use crate::model::tools::pacemaker::member::{Member, NodeKind, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Role};
-use crate::model::tools::pacemaker::status::{Failure, PacemakerStatus};
+use crate::model::tools::pacemaker::status::PacemakerStatus;
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::wire::Stamp;
 
@@ -376,12 +376,9 @@ impl<'a> CauseSearch<'a> {
         let incident = self.cluster.open_incident(self.now)?;
         let decision =
             self.cluster.fencing_to_explain(node, self.now).and_then(|event| self.cluster.fence_decision(event));
-        let has_caused_it = incident.fencing_failures().any(|past| {
-            let Failure { node: failed_on, task, resource, .. } = &past.failure;
-            let is_named = decision.is_some_and(|(_, decision)| mentions(&decision.reason, resource));
-            failed_on == node
-                && (task.as_deref() == Some("stop") || is_named)
-                && self.cluster.is_out_for(incident, past)
+        let has_caused_it = self.cluster.failures_that_keep_out(incident).any(|failure| {
+            let is_named = decision.is_some_and(|(_, decision)| mentions(&decision.reason, &failure.resource));
+            failure.node == *node && (failure.task.as_deref() == Some("stop") || is_named)
         });
         let fails_again = self.status.failures.iter().any(|failure| failure.node == *node);
         let is_for_it = has_caused_it && (fails_again || self.cluster.standing_fencing(node).is_some());

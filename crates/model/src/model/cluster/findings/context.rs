@@ -95,6 +95,11 @@ impl<'a> RuleContext<'a> {
         self.status().map(|status| &status.options)
     }
 
+    /// It is on unless the status says otherwise.
+    pub(super) fn fencing_is_enabled(&self) -> bool {
+        self.status_options().and_then(|options| options.fencing_enabled) != Some(false)
+    }
+
     /// The source of the status: the node whose status is shown.
     pub(super) fn source(&self) -> Option<(&'a NodeKey, &'a View)> {
         let (key, _) = self.state.source.as_ref()?;

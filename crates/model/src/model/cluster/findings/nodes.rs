@@ -45,7 +45,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
         }
         NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline => unclean(context, member),
         offline if offline.is_gone() && matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)) => {
-            remote_nodes::offline(context, member, fenced(context, name).filter(|_| fencing_is_enabled(context)))?
+            remote_nodes::offline(context, member, fenced(context, name).filter(|_| context.fencing_is_enabled()))?
         }
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
             let own_word = context.cluster.end_of_daemons(name).map(|run| match run.end {
@@ -53,10 +53,10 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
                 RunEnd::Failed | RunEnd::Open => "ended without a clean shutdown",
             });
             let cause = match member.expected_up {
-                _ if fencing_is_enabled(context) && context.cluster.is_recorded() => {
+                _ if context.fencing_is_enabled() && context.cluster.is_recorded() => {
                     fenced(context, name).unwrap_or_else(|| "stopped or fenced (fence history not recorded)".to_owned())
                 }
-                _ if fencing_is_enabled(context) => {
+                _ if context.fencing_is_enabled() => {
                     fenced(context, name).unwrap_or_else(|| own_word.unwrap_or("stopped, not fenced").to_owned())
                 }
                 // Without fencing, the cluster takes every missing node as stopped. An earlier fencing is no evidence.
@@ -184,17 +184,13 @@ fn how_to_start(context: &RuleContext<'_>, member: &Member) -> Fix {
     }
 }
 
-fn fencing_is_enabled(context: &RuleContext<'_>) -> bool {
-    context.status_options().and_then(|options| options.fencing_enabled) != Some(false)
-}
-
 fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
     if let NodeKind::Guest(resource) = &member.kind {
         return remote_nodes::unclean_guest(member, resource);
     }
     let name = &member.name;
     let word = member.state().word();
-    let fencing = fencing_is_enabled(context);
+    let fencing = context.fencing_is_enabled();
     let services = services_on(context, name);
     let waiting = match services.as_slice() {
         [] => String::new(),

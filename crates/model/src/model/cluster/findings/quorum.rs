@@ -70,16 +70,15 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         "if fencing fails, power off all nodes on one side, and confirm that: ",
         Remedy::ConfirmOff("NODE".into())
     ];
-    let is_unfenced = context.status_options().is_some_and(|options| options.fencing_enabled == Some(false));
     let twice = if overlap { Vec::new() } else { services_on_several_sides(context, &rings) };
     let mut finding = critical(Rule::SplitCluster, Topic::Cluster, title)
         .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(context.now))
         .meaning(format!("{meaning}. The sides are {}", list(&sides)))
         .help(Fix::advice(repair))
-        .help(if is_unfenced {
-            Fix::advice("nothing is fenced, so until then only one side may run: stop the stack on the other nodes")
-        } else {
+        .help(if context.fencing_is_enabled() {
             confirm.without_keys()
+        } else {
+            Fix::advice("nothing is fenced, so until then only one side may run: stop the stack on the other nodes")
         });
     if !twice.is_empty() {
         let verb = if twice.len() == 1 { "runs" } else { "run" };

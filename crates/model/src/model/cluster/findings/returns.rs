@@ -15,12 +15,9 @@ use crate::model::values::ids::{NodeName, ResourceId};
 pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     let connected = context.cluster.connected().map(|(node, view)| (node, Some(view)));
     // A node that is off can have been fenced for a failure that its start would repeat.
-    let open = context.cluster.open_incident(context.now);
     let is_fenced_for_failure = |node: &NodeName| {
-        open.is_some_and(|incident| {
-            let mut own = incident.fencing_failures().filter(|past| past.failure.node == *node);
-            own.any(|past| context.cluster.is_out_for(incident, past))
-        })
+        let Some(incident) = context.cluster.open_incident(context.now) else { return false };
+        context.cluster.failures_that_keep_out(incident).any(|failure| failure.node == *node)
     };
     let away = context.state.nodes.iter().filter(|row| row.state.is_gone() && !row.state.is_unclean());
     let off =
