@@ -78,3 +78,18 @@ async fn split_without_fencing_names_what_runs_twice() {
     assert!(title.contains("batch") && title.contains("on more than one side"), "{title}");
     assert!(!fix.contains("if fencing fails"), "{fix}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn node_beyond_a_split_is_not_to_be_brought_online() {
+    let text = TWO_NODES.replace(r#"enabled" value="true""#, r#"enabled" value="false""#);
+    for (fault, fix) in
+        [(FaultTarget::Power(1), "bring more nodes online first"), (FaultTarget::Split, "all nodes run")]
+    {
+        let session = &mut cluster(&text).await;
+        inject(session, fault);
+        pass(session, 40).await;
+        let cluster = session.app.session.live();
+        let shown = cluster.render(&cluster.bring_online_first("more nodes"));
+        assert!(shown.starts_with(fix), "{shown}");
+    }
+}

@@ -66,7 +66,7 @@ fn require_writable_cluster(draft: &mut PlanDraft<'_>) {
     draft.require_dc();
     if draft.situation.has_quorum() == Some(false) || draft.situation.cluster.state().is_partitioned() {
         let message = "no quorum, or partitioned: when the nodes join, only the CIB with the highest epoch is kept";
-        draft.remark(RemarkLevel::Raise, message, Fix::advice("bring the other nodes online first"));
+        draft.remark(RemarkLevel::Raise, message, draft.situation.cluster.bring_online_first("the other nodes"));
     }
 }
 

@@ -58,7 +58,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         draft.remark(
             RemarkLevel::Raise,
             format!("no other node can take over the resources of {node}"),
-            Fix::advice("bring another node online first"),
+            situation.cluster.bring_online_first("another node"),
         );
     }
     if action != FenceAction::On {
@@ -75,7 +75,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
             draft.remark(
                 RemarkLevel::Raise,
                 "quorum lost without this node",
-                Fix::advice("bring more nodes online first"),
+                situation.cluster.bring_online_first("more nodes"),
             );
         } else if votes.reason().level == Verdict::Unknown && state.is_up() && situation.is_member(node) {
             draft.note(format!("quorum without {node} not checked: {}", votes.why));

@@ -308,7 +308,7 @@ pub(super) fn ban(
         draft.remark(
             RemarkLevel::Raise,
             format!("no other node can run {root}: it would stop"),
-            Fix::advice("bring another node online first"),
+            situation.cluster.bring_online_first("another node"),
         );
     }
     let added = Expect::Constraint(id.clone(), true);

@@ -26,7 +26,7 @@ pub(crate) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation
         Some(failure) => (failure.fencing(), failure.fix.clone()),
         None if forecast.ends_quorum && situation.cluster.quorum_policy() == QuorumPolicy::Fence => (
             format!("{node} would be fenced by no-quorum-policy, because quorum is lost"),
-            Fix::advice("bring more nodes online first"),
+            situation.cluster.bring_online_first("more nodes"),
         ),
         None => (
             format!("{node} would be fenced"),

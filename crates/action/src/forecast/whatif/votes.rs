@@ -20,6 +20,9 @@ pub(crate) struct Votes {
     pub(crate) policy: QuorumPolicy,
     /// The fix, if all nodes vote, and one lacks the vote of the quorum device.
     qdevice_fix: Option<String>,
+    /// The fix for too few nodes.
+    nodes_fix: String,
+    is_split: bool,
     /// Whether no node remains.
     is_deserted: bool,
 }
@@ -33,6 +36,8 @@ impl Votes {
             why: why.into(),
             policy: QuorumPolicy::Stop,
             qdevice_fix: None,
+            nodes_fix: String::new(),
+            is_split: false,
             is_deserted: false,
         }
     }
@@ -48,7 +53,8 @@ impl Votes {
         };
         let cluster = situation.cluster;
         let qdevice_fix = cluster.lacks_only_qdevice().then(|| cluster.qdevice_fix().render(FixReader::Shell));
-        Self { policy, qdevice_fix, ..Self::count(situation, lost) }
+        let nodes_fix = cluster.bring_online_first("more nodes").render(FixReader::Shell);
+        Self { policy, qdevice_fix, nodes_fix, is_split: cluster.is_split(), ..Self::count(situation, lost) }
     }
 
     /// Whether the remaining nodes would certainly recover nothing.
@@ -156,7 +162,12 @@ impl Votes {
         };
         match self.kept {
             Some(false) if self.is_deserted && self.policy != QuorumPolicy::Ignore => {
-                AnswerReason::new(Verdict::Critical, "no other node is online").help("bring more nodes online first")
+                let cause = if self.is_split {
+                    "no other node is on this side of the split"
+                } else {
+                    "no other node is online"
+                };
+                AnswerReason::new(Verdict::Critical, cause).help(&self.nodes_fix)
             }
             Some(true) => AnswerReason::new(Verdict::Healthy, format!("quorum kept{count}{besides}")),
             Some(false) if self.policy == QuorumPolicy::Ignore => {
@@ -168,7 +179,7 @@ impl Votes {
             )
             .help(self.qdevice_fix.clone().unwrap_or_default()),
             Some(false) => AnswerReason::new(Verdict::Critical, format!("quorum would be lost{count}{besides}"))
-                .help("bring more nodes online first"),
+                .help(&self.nodes_fix),
             None if self.policy == QuorumPolicy::Ignore => {
                 AnswerReason::new(Verdict::Healthy, "quorum not needed: no-quorum-policy is ignore")
             }

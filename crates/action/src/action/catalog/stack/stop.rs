@@ -121,7 +121,7 @@ fn check_votes(draft: &mut PlanDraft<'_>, node: &NodeName) {
         QuorumPolicy::Ignore => draft.note(format!("{lost}, but no-quorum-policy is ignore")),
         QuorumPolicy::Freeze => {
             let message = format!("{lost}: services keep running, but are not recovered");
-            draft.remark(RemarkLevel::Warn, message, Fix::advice("bring more nodes online first"));
+            draft.remark(RemarkLevel::Warn, message, draft.situation.cluster.bring_online_first("more nodes"));
         }
         QuorumPolicy::Stop => draft.refuse(lost, stop_all),
         QuorumPolicy::Fence => draft.refuse(format!("{lost}: the other nodes would be fenced"), stop_all),
