@@ -101,10 +101,13 @@ class Monitor:
         return subprocess.run(["pgrep", "-x", "crm_simulate"], stdout=subprocess.DEVNULL, check=False).returncode == 0
 
     def settle(self) -> None:
-        """Waits for the answers of the scheduler."""
+        """Waits for the answers of the scheduler. A large cluster can keep the monitor busy without any."""
         end = time.monotonic() + LONGEST_WAIT_SECONDS
+        seconds_without_scheduler = 0
         while time.monotonic() < end:
-            if self.cost(lambda: self.press(b"", 1)).seconds < 0.1 and not self.has_scheduler():
+            is_busy = self.cost(lambda: self.press(b"", 1)).seconds >= 0.1
+            seconds_without_scheduler = 0 if self.has_scheduler() else seconds_without_scheduler + 1
+            if seconds_without_scheduler >= (5 if is_busy else 1):
                 return
         print(f"    the monitor is still busy after {LONGEST_WAIT_SECONDS} s", file=sys.stderr)
 
