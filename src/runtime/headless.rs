@@ -214,10 +214,12 @@ impl<A: Recipient> HeadlessSession<A> {
         {
             return result;
         }
+        // Each tick rebuilds the state, and that of a file does not age while the scheduler works on it.
+        let is_still = self.inner.session().live().is_recorded() && self.inner.session().has_running_commands();
         let event = tokio::select! {
             interrupt = next_interrupt(&mut self.interrupts) => return StepResult::Interrupted(interrupt),
             event = self.events.recv() => event,
-            _ = self.tick.tick() => Some(ClusterEvent::Tick),
+            _ = self.tick.tick(), if !is_still => Some(ClusterEvent::Tick),
         };
         let Some(event) = event else { return StepResult::Ended };
         self.send(event);

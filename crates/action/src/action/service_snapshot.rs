@@ -111,8 +111,8 @@ impl ServiceSnapshot {
 
     /// Keeps the known failures and fencings. A node that has just joined, or a new DC, reports none of them for a moment.
     pub(super) fn keep_known_events(&mut self, before: &Self) {
-        let is_replaced =
-            |old: &SeenFailure| self.failed.iter().any(|new| (&new.resource, &new.node) == (&old.resource, &old.node));
+        let places: BTreeSet<_> = self.failed.iter().map(|new| (&new.resource, &new.node)).collect();
+        let is_replaced = |old: &SeenFailure| places.contains(&(&old.resource, &old.node));
         let vanished: Vec<_> =
             before.failed.iter().filter(|old| old.at.is_some() && !is_replaced(old)).cloned().collect();
         self.failed.extend(vanished);

@@ -18,6 +18,35 @@ pub(crate) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
     ids
 }
 
+/// A top-level resource, with those of which it needs one.
+struct Need<'a> {
+    dependent: &'a ResourceId,
+    any: Vec<&'a ResourceId>,
+}
+
+/// What the top-level resources need of each other.
+#[derive(Default)]
+pub(crate) struct Needs<'a> {
+    all: Vec<Need<'a>>,
+    /// Positions in `all`.
+    by_needed: BTreeMap<&'a ResourceId, Vec<usize>>,
+}
+
+impl Needs<'_> {
+    /// As [`Situation::add_dependents`]. Of several obstacles, a resource gets that of its first constraint.
+    pub(crate) fn add_dependents<T: Clone>(&self, blocked: &mut BTreeMap<ResourceId, T>) {
+        let needs_of = |id: &ResourceId| self.by_needed.get(id).into_iter().flatten().copied();
+        let mut open: BTreeSet<usize> = blocked.keys().flat_map(needs_of).collect();
+        while let Some(position) = open.pop_first() {
+            let Need { dependent, any } = &self.all[position];
+            if !blocked.contains_key(*dependent) && any.iter().all(|id| blocked.contains_key(*id)) {
+                blocked.insert((*dependent).clone(), blocked[any[0]].clone());
+                open.extend(needs_of(dependent));
+            }
+        }
+    }
+}
+
 impl<'a> Situation<'a> {
     fn of_sets(&self) -> Option<&'a Dependencies> {
         self.cluster.readiness().rules().map(|rules| &rules.of_sets)
@@ -36,9 +65,13 @@ impl<'a> Situation<'a> {
 
     /// Gives an obstacle also to the top-level resources that must wait for the one that has it.
     pub(crate) fn add_dependents<T: Clone>(&self, blocked: &mut BTreeMap<ResourceId, T>) {
-        if blocked.is_empty() {
-            return;
+        if !blocked.is_empty() {
+            self.needs().add_dependents(blocked);
         }
+    }
+
+    /// For several questions about dependents.
+    pub(crate) fn needs(&self) -> Needs<'a> {
         // Each resource with those of which it needs one.
         let of_promotions = self.cluster.readiness().rules().map(|rules| &rules.of_promotions);
         let colocations = self.colocations().chain(of_promotions.iter().flat_map(|all| &all.colocations));
@@ -55,18 +88,16 @@ impl<'a> Situation<'a> {
         let roots: BTreeMap<_, _> =
             items.flat_map(|item| contained_ids(item).into_iter().map(|id| (id, item.id()))).collect();
         let root = |id: &ResourceId| roots.get(id).copied();
-        let of_roots =
-            |(dependent, any): (_, Vec<_>)| Some((root(dependent)?, any.into_iter().filter_map(root).collect()));
-        let needs: Vec<(_, Vec<_>)> = needs.into_iter().filter_map(of_roots).collect();
-        while let Some((dependent, obstacle)) = needs
-            .iter()
-            .filter(|(dependent, any)| {
-                !blocked.contains_key(*dependent) && any.iter().all(|id| blocked.contains_key(*id))
-            })
-            .find_map(|(dependent, any)| Some(((*dependent).clone(), blocked.get(*any.first()?)?.clone())))
-        {
-            blocked.insert(dependent, obstacle);
+        let mut found = Needs::default();
+        for (dependent, any) in needs {
+            let Some(dependent) = root(dependent) else { continue };
+            let any: Vec<_> = any.into_iter().filter_map(root).collect();
+            for needed in &any {
+                found.by_needed.entry(needed).or_default().push(found.all.len());
+            }
+            found.all.push(Need { dependent, any });
         }
+        found
     }
 
     /// The constraints that are neither colocations nor orders, with their resources.

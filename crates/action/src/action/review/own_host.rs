@@ -45,5 +45,5 @@ fn loss(plan: &ActionPlan, preview: &Preview, cluster: &Cluster) -> Option<OwnHo
             removals.push((Removal::Resource(&change.resource), node));
         }
     }
-    removals.into_iter().find_map(|(removal, node)| cluster.own_host().loss(removal, node, &[], cluster))
+    cluster.own_host().loss(&removals, &[], cluster)
 }

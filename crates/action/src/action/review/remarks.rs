@@ -3,6 +3,7 @@
 //! A move is simulated twice: with its constraint, and after the constraint is removed. It is refused if the resource
 //! would not run on the target; also if it would return, unless the constraint is kept.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::move_back::Preferences;
@@ -169,8 +170,9 @@ impl Preview {
         {
             after.remove(&start.resource);
         }
-        after.retain(|id, _| situation.primitives().any(|part| part.id == *id && part.role == Role::Promoted));
-        after.into_keys().collect()
+        let promoted = situation.primitives().filter(|part| part.role == Role::Promoted);
+        let promoted: BTreeSet<&ResourceId> = promoted.map(|part| &part.id).collect();
+        after.into_keys().filter(|id| promoted.contains(id)).collect()
     }
 }
 

@@ -27,33 +27,56 @@ pub(crate) fn interrupted_services<'a>(
     let guests: Vec<_> = situation.nodes().into_iter().filter(has_fenced_host).cloned().collect();
     fenced.extend(guests);
 
+    let stops = Stops::of(changes);
     let is_interrupted =
-        |root: &&Item| root.service_parts().iter().any(|part| loses_all_instances(part, changes, &fenced, &gone));
+        |root: &&Item| root.service_parts().iter().any(|part| loses_all_instances(part, &stops, &fenced, &gone));
     let roots = situation.status().into_iter().flat_map(|status| &status.resources).filter(is_interrupted);
     let (mut disks, mut services): (Vec<_>, Vec<_>) = roots.partition(|root| root.primitives().all(Primitive::is_drbd));
-    disks.retain(|disk| !carries_any(disk, &services, situation));
+    keep_unused(&mut disks, &services, situation);
     services.append(&mut disks);
     services
 }
 
-/// Without the constraints, each service may be on it.
-fn carries_any(disk: &Item, services: &[&Item], situation: Situation<'_>) -> bool {
-    let mut dependents = BTreeMap::from([(disk.id().clone(), disk)]);
-    situation.add_dependents(&mut dependents);
-    services.iter().any(|service| dependents.contains_key(service.id()) || situation.relations().is_none())
+/// Keeps the disks that carry none of these services. Without the constraints, each service may be on each disk.
+fn keep_unused(disks: &mut Vec<&Item>, services: &[&Item], situation: Situation<'_>) {
+    if disks.is_empty() || services.is_empty() {
+        return;
+    }
+    let needs = situation.needs();
+    let ids: BTreeSet<&ResourceId> = services.iter().map(|service| service.id()).collect();
+    disks.retain(|disk| {
+        let mut dependents = BTreeMap::from([(disk.id().clone(), disk.id())]);
+        needs.add_dependents(&mut dependents);
+        situation.relations().is_some() && !dependents.keys().any(|id| ids.contains(id))
+    });
+}
+
+/// The nodes on which a plan interrupts each resource, once for each instance.
+struct Stops<'a>(BTreeMap<&'a str, Vec<&'a NodeName>>);
+
+impl<'a> Stops<'a> {
+    fn of(changes: &'a [Change]) -> Self {
+        let mut nodes: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for change in changes.iter().filter(|change| change.kind.interrupts() && !change.blocked) {
+            nodes.entry(change.resource.as_str()).or_default().extend(change.from.as_ref().or(change.to.as_ref()));
+        }
+        Self(nodes)
+    }
+
+    fn of_part(&self, part: &ServicePart<'_>) -> Vec<&'a NodeName> {
+        let ids: BTreeSet<&str> = part.instances.iter().map(|one| one.id.without_instance()).collect();
+        ids.into_iter().filter_map(|id| self.0.get(id)).flatten().copied().collect()
+    }
 }
 
 /// Whether a part serves now, and each instance that does is stopped. The scheduler stops instances before it starts others.
 fn loses_all_instances(
     part: &ServicePart<'_>,
-    changes: &[Change],
+    stops: &Stops<'_>,
     fenced: &BTreeSet<NodeName>,
     gone: &BTreeSet<NodeName>,
 ) -> bool {
-    let is_own =
-        |change: &&Change| part.instances.iter().any(|one| one.id.without_instance() == change.resource.as_str());
-    let stops = changes.iter().filter(|change| change.kind.interrupts() && !change.blocked).filter(is_own);
-    let mut stops: Vec<_> = stops.filter_map(|change| change.from.as_ref().or(change.to.as_ref())).collect();
+    let mut stops = stops.of_part(part);
     let mut serves = false;
     for instance in &part.instances {
         let nodes: Vec<_> = part.shape.nodes_of(instance, gone).collect();
@@ -75,18 +98,15 @@ pub(in crate::forecast) fn interrupted_in<'a>(
     situation: Situation<'a>,
 ) -> Vec<&'a Item> {
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
-    roots.filter(|root| is_interrupted(root, placement, changes)).collect()
+    let stops = Stops::of(changes);
+    roots.filter(|root| is_interrupted(root, placement, &stops)).collect()
 }
 
-fn is_interrupted(root: &Item, placement: &Placement, changes: &[Change]) -> bool {
+fn is_interrupted(root: &Item, placement: &Placement, stops: &Stops<'_>) -> bool {
     root.service_parts().iter().any(|part| {
-        let is_own =
-            |change: &&Change| part.instances.iter().any(|one| one.id.without_instance() == change.resource.as_str());
-        let stops = changes.iter().filter(|change| change.kind.interrupts() && !change.blocked).filter(is_own);
-        let stopped: BTreeSet<_> =
-            stops.filter_map(|change| change.from.clone().or_else(|| change.to.clone())).collect();
+        let stopped = stops.of_part(part);
         let nodes = serving(part, placement);
-        !nodes.is_empty() && nodes.is_subset(&stopped)
+        !nodes.is_empty() && nodes.iter().all(|node| stopped.contains(&node))
     })
 }
 

@@ -148,7 +148,7 @@ impl DrillSurvey {
         cluster: &Cluster,
     ) -> Option<OwnHostLoss> {
         let ids = self.machines.get(node).map(|own| [own.boot_id.as_str(), own.machine_id.as_str()]);
-        self.own_host.loss(removal, node, &ids.unwrap_or_default(), cluster)
+        self.own_host.loss(&[(removal, node)], &ids.unwrap_or_default(), cluster)
     }
 }
 

@@ -113,7 +113,8 @@ impl Patching {
     /// Whether hatui runs on this node.
     pub(super) fn is_own_host(&self, node: &NodeName, input: &PatchInput<'_>) -> bool {
         let (cluster, host) = (input.situation.cluster, self.records.get(node).map(|record| record.host.as_str()));
-        matches!(cluster.own_host().loss(Removal::Machine, node, host.as_slice(), cluster), Some(OwnHostLoss::Node(_)))
+        let loss = cluster.own_host().loss(&[(Removal::Machine, node)], host.as_slice(), cluster);
+        matches!(loss, Some(OwnHostLoss::Node(_)))
     }
 
     /// Reads the records that are missing; `true`: there are none. Any node can have that of another run.

@@ -67,20 +67,25 @@ impl OwnHost {
         self.name.as_deref()
     }
 
-    /// How a removal from `node` would end hatui. `ids`: further names and ids that the caller has read from that node.
-    pub fn loss(&self, removal: Removal<'_>, node: &NodeName, ids: &[&str], cluster: &Cluster) -> Option<OwnHostLoss> {
-        if self.is_node(node, ids, cluster) {
-            return match removal {
-                Removal::Machine => Some(OwnHostLoss::Node(node.clone())),
-                Removal::Resource(id) => self.held_directory(id, cluster).map(OwnHostLoss::Volume),
-            };
+    /// How the first of these removals from a node would end hatui. `ids`: further names and ids that the caller has read from that node.
+    pub fn loss(&self, removals: &[(Removal<'_>, &NodeName)], ids: &[&str], cluster: &Cluster) -> Option<OwnHostLoss> {
+        let mut guests = Vec::new();
+        if let Some(status) = cluster.state().status.as_deref().filter(|_| !removals.is_empty()) {
+            guests.extend(status.primitives().filter_map(|part| Some((part, self.loss_with_guest(part, status)?))));
         }
-        let is_removed = |part: &Primitive| match removal {
-            Removal::Machine => part.on.contains(node),
-            Removal::Resource(id) => part.id == *id,
-        };
-        let status = cluster.state().status.as_ref()?;
-        status.primitives().filter(|part| is_removed(part)).find_map(|part| self.loss_with_guest(part, status))
+        removals.iter().find_map(|(removal, node)| {
+            if self.is_node(node, ids, cluster) {
+                return match removal {
+                    Removal::Machine => Some(OwnHostLoss::Node((*node).clone())),
+                    Removal::Resource(id) => self.held_directory(id, cluster).map(OwnHostLoss::Volume),
+                };
+            }
+            let is_removed = |part: &Primitive| match removal {
+                Removal::Machine => part.on.contains(node),
+                Removal::Resource(id) => part.id == **id,
+            };
+            guests.iter().find(|(part, _)| is_removed(part)).map(|(_, loss)| loss.clone())
+        })
     }
 
     fn identities(&self) -> impl Iterator<Item = &str> {

@@ -71,7 +71,7 @@ pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &Clon
         |failure: &Failure| item.primitives().any(|part| failure.is_of(&part.id) && part.on.contains(&failure.node));
     let is_open = |part: &Primitive| {
         [part.failed, part.blocked].contains(&Some(true))
-            || context.failures().iter().any(|failure| failure.is_of(&part.id) && !is_over(failure))
+            || context.failures_of(&part.id).iter().any(|failure| !is_over(failure))
     };
     let has_finding = item.primitives().any(|part| is_open(part) || part.is_fence_device());
     let finding = if running == 0 && !has_finding {

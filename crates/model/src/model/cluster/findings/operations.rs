@@ -18,7 +18,7 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for entry in status.fail_counts.iter().filter(|entry| entry.count > Count::Of(0)) {
         let (id, node) = (&entry.resource, &entry.node);
-        let failure = status.failures.iter().any(|failure| failure.resource == *id && failure.node == *node);
+        let failure = context.failures_of(id).iter().any(|failure| failure.resource == *id && failure.node == *node);
         // With a threshold of 0 the resource never has to leave.
         let threshold = entry.threshold.filter(|threshold| *threshold > Count::Of(0));
         // A reached threshold is a separate rule: its finding begins with the last failure, not with the first.

@@ -1,6 +1,7 @@
 //! Resources: failed, blocked, down, disabled, unmanaged, orphaned or active twice.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::down_title::DownState;
@@ -400,16 +401,17 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         results.push(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))));
     }
     let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
+    let groups = unmanaged_groups(context);
     for (&id, instances) in &context.instances {
         results.extend(orphaned(context, id, instances).map(raise));
         let unmanaged = instances.iter().any(|instance| {
-            (instance.managed == Some(false) || (instance.on.is_empty() && unmanaged_group(context, id).is_some()))
+            (instance.managed == Some(false) || (instance.on.is_empty() && groups.contains_key(id)))
                 && !is_set(instance.orphaned)
                 && !is_set(instance.blocked)
                 && !in_maintenance(context, &instance.on)
         });
         if unmanaged && !all_unmanaged {
-            results.push(raise(unmanaged_finding(context, id, instances)));
+            results.push(raise(unmanaged_finding(context, id, instances, &groups)));
         }
         results.extend(instances.iter().filter_map(|instance| active_twice(context, instance)));
     }
@@ -434,7 +436,12 @@ fn orphaned(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]
     Some(context.with_status_evidence(finding, "orphaned"))
 }
 
-fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Finding {
+fn unmanaged_finding(
+    context: &RuleContext<'_>,
+    id: &ResourceId,
+    instances: &[&Primitive],
+    groups: &BTreeMap<&ResourceId, &ResourceId>,
+) -> Finding {
     let id = context.status().and_then(|status| status.creator_of(id)).unwrap_or(id);
     let kinds = [Restriction::Maintenance, Restriction::Unmanaged];
     let configured = kinds.into_iter().find_map(|kind| Some((kind, context.cluster.meta()?.origin(id, kind)?)));
@@ -442,7 +449,7 @@ fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&P
     let is_certain = configured.is_some() || instances.iter().any(|instance| instance.maintenance.is_some());
     let (restriction, origin) = configured.unwrap_or_else(|| {
         let in_maintenance = instances.iter().any(|instance| is_set(instance.maintenance));
-        let owner = RestrictionOrigin::Resource(unmanaged_group(context, id).unwrap_or(id).clone());
+        let owner = RestrictionOrigin::Resource(groups.get(id).copied().unwrap_or(id).clone());
         (if in_maintenance { Restriction::Maintenance } else { Restriction::Unmanaged }, owner)
     });
     let owner = origin.resource();
@@ -454,12 +461,17 @@ fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&P
     context.with_status_evidence(finding, state)
 }
 
-/// The group of a resource, if the whole group is unmanaged: then the setting is not on the resource.
-fn unmanaged_group<'a>(context: &RuleContext<'a>, id: &ResourceId) -> Option<&'a ResourceId> {
-    let items = context.status().into_iter().flat_map(|status| &status.resources);
-    let mut groups = items.filter_map(|item| if let Item::Group(group) = item { Some(group) } else { None });
-    let group = groups.find(|group| group.members.iter().any(|member| member.id == *id))?;
-    (group.managed == Some(false)).then_some(&group.id)
+/// The group of each resource whose whole group is unmanaged: then the setting is not on the resource.
+fn unmanaged_groups<'a>(context: &RuleContext<'a>) -> BTreeMap<&'a ResourceId, &'a ResourceId> {
+    let mut groups = BTreeMap::new();
+    for item in context.status().into_iter().flat_map(|status| &status.resources) {
+        if let Item::Group(group) = item
+            && group.managed == Some(false)
+        {
+            groups.extend(group.members.iter().map(|member| (&member.id, &group.id)));
+        }
+    }
+    groups
 }
 
 /// A resource that is active on several nodes, but must run once.

@@ -1,7 +1,7 @@
 //! The elements of a CIB as they are written.
 
 use core::fmt;
-use core::hash::{Hash as _, Hasher as _};
+use core::hash::{BuildHasher as _, BuildHasherDefault, Hash as _, Hasher as _};
 use core::iter::successors;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::DefaultHasher;
@@ -31,11 +31,17 @@ pub struct CibDocument {
     parts: Vec<CibPart>,
     /// The positions of the sections of the configuration.
     sections: Vec<usize>,
-    /// The positions of the elements that have an id, ordered by it. Many documents are never asked for one.
-    by_id: OnceLock<Vec<usize>>,
+    /// The elements that have an id, ordered by its hash. Many documents are never asked for one.
+    by_id: OnceLock<Vec<IdEntry>>,
     /// The positions of the constraints, by each resource that they name.
     constraints_by_resource: OnceLock<BTreeMap<String, Vec<usize>>>,
     read_at: Option<Stamp>,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct IdEntry {
+    hash: u64,
+    position: usize,
 }
 
 #[derive(Clone)]
@@ -157,14 +163,19 @@ impl CibDocument {
 
     /// The elements with an id. There can be several, because a `resource_ref` has the id of its resource.
     fn with_id<'c>(&'c self, id: &str) -> impl Iterator<Item = CibElement<'c>> {
+        let hash_of = |id: &str| BuildHasherDefault::<DefaultHasher>::new().hash_one(id);
         let by_id = self.by_id.get_or_init(|| {
-            let with_ids = self.root().tree().filter_map(|element| Some((element.attribute("id")?, element.position)));
-            let mut all: Vec<_> = with_ids.collect();
+            let mut all = Vec::new();
+            for element in self.root().tree() {
+                all.extend(element.attribute("id").map(|id| IdEntry { hash: hash_of(id), position: element.position }));
+            }
             all.sort_unstable();
-            all.into_iter().map(|(_, position)| position).collect()
+            all
         });
-        let first = by_id.partition_point(|position| self.at(*position).id() < id);
-        by_id[first..].iter().map(|position| self.at(*position)).take_while(move |element| element.id() == id)
+        let hash = hash_of(id);
+        let first = by_id.partition_point(|entry| entry.hash < hash);
+        let alike = by_id[first..].iter().take_while(move |entry| entry.hash == hash);
+        alike.map(|entry| self.at(entry.position)).filter(move |element| element.id() == id)
     }
 }
 
