@@ -47,7 +47,7 @@ pub(super) fn read(context: &Context, paths: &[PathBuf]) -> Result<Records, User
     let cause = contents(records.summary(), records.gaps());
     let wants_past = matches!(context.files.need, RecordsNeed::Past | RecordsNeed::Screen);
     if records.summary().found.is_empty() && !records.gaps().is_empty() {
-        let fix = "give a complete copy; of a file that is too large, give a part";
+        let fix = "give a complete copy; of a log that is too large, give a part";
         return Err(UserError { cause, ..UserError::usage(format!("cannot read {}", labels(paths)), fix) });
     }
     if records.summary().found.is_empty() {

@@ -35,20 +35,24 @@ fn give_history(session: &mut Session, lines: &[(u64, &str, &str)]) {
     session.app.session.take_history(Ok(&History::of(records, Period::default(), TimeZone::UTC)));
 }
 
-/// The top of the status after a failed monitor of web-app, whose agent has logged these lines.
 async fn top_after_failure(lines: &'static [&'static str]) -> String {
+    top(&after_failure(lines).await)
+}
+
+/// After a failed monitor of web-app, whose agent has logged these lines.
+async fn after_failure(lines: &'static [&'static str]) -> Session {
     let text =
         TWO_NODES.replace(r#"class="systemd" type="nginx""#, r#"class="ocf" provider="heartbeat" type="anything""#);
-    let session = &mut cluster(&text).await;
+    let mut session = cluster(&text).await;
     session.own_answer = Box::new(move |_, argv| {
         argv.arguments().iter().find(|argument| *argument == "hatui-agent-log")?;
         let result = "pacemaker-controld[1]: notice: Result of monitor operation for web-app on ha-node-1: error";
         let all = lines.iter().chain([&result]).map(|line| format!("2026-01-05T14:00:00+0000 ha-node-1 {line}\n"));
         Some(all.collect())
     });
-    inject(session, FaultTarget::Resource("web-app".to_owned()));
-    pass(session, 40).await;
-    top(session)
+    inject(&session, FaultTarget::Resource("web-app".to_owned()));
+    pass(&mut session, 40).await;
+    session
 }
 
 #[tokio::test(start_paused = true)]
@@ -153,6 +157,45 @@ async fn failed_stop_ranks_above_its_fencing_and_stays() {
     let joined = (680, "ha-node-1", "pacemaker-controld[9]: notice: Node ha-node-2 state is now member");
     give_history(session, &[records(720).as_slice(), &[joined]].concat());
     assert!(!self::top(session).contains("web-app"), "{}", self::top(session));
+}
+
+#[tokio::test(start_paused = true)]
+async fn cluster_is_not_healthy_between_the_rounds_of_a_fencing_loop() {
+    let session = &mut pair().await;
+    constrain(session, r#"<rsc_location id="home" rsc="web" node="ha-node-2" score="INFINITY"/>"#).await;
+    session.demo.with_sim(|sim| sim.break_stop(1, "web-app"));
+    for round in 1..=2 {
+        assert!(session.finding("fencing-repeats").is_none());
+        inject(session, FaultTarget::Resource("web-app".to_owned()));
+        until_found(session, "node-offline").await;
+        pass(session, 90).await;
+        session.answer_history().await;
+        pass(session, 2).await;
+        assert_eq!(top(session).starts_with("HEALTHY"), round == 1, "{}", top(session));
+    }
+    let page = page_of(session, ExplanationScope::Cluster);
+    assert!(page.starts_with("cause: ") && page.lines().next().unwrap().contains("web-app"), "{page}");
+    assert!(
+        page.contains("ha-node-2 was fenced 2 times within") && page.contains("repair what made web-app"),
+        "{page}"
+    );
+
+    pass(session, 150).await;
+    assert!(top(session).starts_with("HEALTHY"), "{}", top(session));
+}
+
+#[tokio::test(start_paused = true)]
+async fn whole_quotation_keeps_its_order() {
+    const LINES: [&str; 5] = [
+        "anything(web-app)[7]: ERROR: Traceback",
+        "anything(web-app)[7]: ERROR: in main",
+        "anything(web-app)[7]: ERROR: in serve",
+        "anything(web-app)[7]: ERROR: in bind",
+        "anything(web-app)[7]: ERROR: the licence has expired",
+    ];
+    let page = page_of(&mut after_failure(&LINES).await, ExplanationScope::Cluster);
+    let places = LINES.map(|line| page.find(line.split_once("ERROR: ").unwrap().1));
+    assert!(places.is_sorted() && places[0].is_some(), "{page}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -133,7 +133,8 @@ fn join_loops(incidents: impl Iterator<Item = PastIncident>) -> Vec<PastIncident
     for next in incidents {
         let repeats = |earlier: &PastIncident| {
             let first = next.failures.first().map(|first| first.failure.key());
-            let mut recent = earlier.fencing_failures().filter(|past| next.began.since(past.last) <= LONGEST_ROUND);
+            let fencing = earlier.failures.iter().filter(|past| earlier.fenced.contains(&past.failure.node));
+            let mut recent = fencing.filter(|past| next.began.since(past.last) <= LONGEST_ROUND);
             recent.any(|past| Some(past.failure.key()) == first)
         };
         let Some(position) = (0..all.len()).rev().take(MOST_BETWEEN_ROUNDS).find(|at| repeats(&all[*at])) else {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::edit::apply::dangling_constraint;
 use crate::error::UserError;
 use crate::history::{CibVersions, History, TimeShift};
-use crate::model::{Text, WatchCondition};
+use crate::model::{Text, WatchCondition, units};
 use crate::observe::{FeedOptions, read_cib, tool_path};
 use crate::runtime::Clock;
 use crate::runtime::node_task::MonitoredNode;
@@ -54,7 +54,7 @@ impl PastCluster {
             let is_newer = CibVersions::of(&history.document(state, &CibVersions::default())).is_newer_than(&tools);
             let fix = if is_newer { NEWER_TOOLS } else { VERIFY };
             let reader = Transport::Recorded(cib.clone());
-            let status = read_status(&reader, &state.source.file, fix, wait.unwrap_or(TOOL_TIMEOUT)).await;
+            let status = read_status(&reader, &state.source.file, text.len(), fix, wait.unwrap_or(TOOL_TIMEOUT)).await;
             let status = shift.to_past(&status.map_err(|error| dangling(&text, &state.source.file).unwrap_or(error))?);
             (
                 ClusterKind::Real,
@@ -112,7 +112,13 @@ fn no_memory_file(why: &std::io::Error) -> UserError {
     )
 }
 
-async fn read_status(transport: &Transport, file: &str, fix: &str, limit: Duration) -> Result<String, UserError> {
+async fn read_status(
+    transport: &Transport,
+    file: &str,
+    bytes: usize,
+    fix: &str,
+    limit: Duration,
+) -> Result<String, UserError> {
     let unreadable = |cause: String| UserError::outside(format!("crm_mon of this host cannot read {file}"), cause, fix);
     let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.to_string()))?;
     let command = tool_path("crm_mon").args(RecordedCib::STATUS_OPTIONS);
@@ -131,8 +137,8 @@ async fn read_status(transport: &Transport, file: &str, fix: &str, limit: Durati
     match finished.exit {
         Exit::Code(0) => Ok(String::from_utf8_lossy(&finished.stdout).into_owned()),
         Exit::TimedOut => Err(UserError::unknown(
-            format!("crm_mon timed out on {file}"),
-            format!("no answer within {} s", limit.as_secs()),
+            format!("{file} is not read within hatui's limit of {} s", limit.as_secs()),
+            format!("crm_mon needs longer for this CIB of {}", units::size(bytes as u64 / 1024)),
             "give it more time with --wait",
         )),
         Exit::Code(127) => Err(UserError::outside(

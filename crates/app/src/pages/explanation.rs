@@ -109,7 +109,7 @@ fn put_entries(
         for entry in alike.iter().take(MOST_OF_KIND) {
             let indent = if entry.kind == EntryKind::Cause { 0 } else { 2 };
             page.item(indent, entry_line(context, explanation, entry));
-            for quote in entry.quotes.iter().chain(&entry.further_quotes) {
+            for quote in entry.all_quotes() {
                 put_quote(context, quote, indent + 2, page);
             }
             let mut steps = rendered(context.cluster, &explanation.steps_of(entry));

@@ -192,7 +192,7 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
         let at = cluster.time_of_failure(failure).map(|at| moment(at, context.now, context.utc_offset_s));
         let at = at.map_or_else(String::new, |at| format!(", at {at}"));
         page.item(2, Line::plain(format!("{} on {}{at}{result}", failure.resource, failure.node)));
-        let quotes = || entries.iter().flat_map(|entry| entry.quotes.iter().chain(&entry.further_quotes));
+        let quotes = || entries.iter().flat_map(|entry| entry.all_quotes());
         for line in cluster
             .quotation_of(failure)
             .iter()

@@ -125,7 +125,8 @@ pub(super) fn text(context: &PageContext<'_>, page: &mut PageBuilder) {
         match finding.rule {
             // The headline has it, and the nodes have its causes.
             Rule::Blind if context.cluster.is_unread() => {}
-            Rule::FirstFailure => {}
+            Rule::FirstFailure if group.members.is_empty() => {}
+            Rule::FirstFailure => put_title(context, group, finding, page),
             Rule::NotPermitted | Rule::NodeRefused | Rule::NodeSilent => {
                 put_title(context, group, finding, page);
                 finding.meaning.iter().for_each(|meaning| page.item(6, Line::plain(meaning.to_string())));

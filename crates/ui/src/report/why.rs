@@ -74,7 +74,7 @@ fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
 
 fn incident(cluster: &Cluster, explanation: &IncidentExplanation) -> Value {
     let entries = explanation.entries.iter().map(|entry| {
-        let quotes = entry.quotes.iter().chain(&entry.further_quotes).map(|quote| &quote.line.description);
+        let quotes = entry.all_quotes().iter().map(|quote| &quote.line.description);
         json!({
             "kind": entry.kind.word(),
             "words": entry.title,

@@ -249,7 +249,10 @@ impl Cluster {
             OpenReason::FailureOfDownService
         } else if keeps_down {
             OpenReason::ChangeKeepsServiceDown
-        } else if incident.failures.iter().any(stands) || self.failures_that_keep_out(incident).next().is_some() {
+        } else if incident.failures.iter().any(stands)
+            || self.failures_that_keep_out(incident).next().is_some()
+            || incident.fenced.iter().any(|node| self.is_between_rounds(incident, node, now))
+        {
             OpenReason::Failure
         } else {
             incident.missing_node.as_ref().filter(|node| self.is_out(node))?;
@@ -270,6 +273,16 @@ impl Cluster {
         incident: &'a PastIncident,
     ) -> impl Iterator<Item = &'a Failure> {
         incident.fencing_failures().filter(|past| self.is_out_for(incident, past)).map(|past| &past.failure)
+    }
+
+    /// Whether a node is back from a series of fencings for a failure of this incident.
+    pub(in crate::model) fn is_between_rounds(&self, incident: &PastIncident, node: &NodeName, now: Stamp) -> bool {
+        let Some(series) = self.fencing_series(node, now) else { return false };
+        incident.failures.iter().any(|past| {
+            past.failure.node == *node
+                && past.failure.is_of(&series.resource)
+                && series.first.since(past.last) < LONGEST_ROUND
+        })
     }
 
     /// After the return of a node, only a failure that repeats counts, or a fencing soon after.

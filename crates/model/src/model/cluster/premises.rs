@@ -6,10 +6,10 @@ use crate::model::cluster::reducer::Cluster;
 use crate::model::state::VolumeCopy;
 use crate::model::state::replicas::{ReplicaSet, ReplicaVolume};
 use crate::model::tools::drbd::replication::DiskState;
-use crate::model::tools::pacemaker::member::NodeKind;
-use crate::model::tools::pacemaker::status::FenceStatus;
+use crate::model::tools::pacemaker::member::{Member, NodeKind};
+use crate::model::tools::pacemaker::status::{Failure, FenceStatus};
 use crate::model::values::fixes::{Fix, Premise, argv, fix};
-use crate::model::values::ids::{NodeName, ResourceId};
+use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::units::joined;
 
 enum PremiseState {
@@ -59,7 +59,36 @@ impl Cluster {
             }
             Premise::NodeIsStopped | Premise::NodesAreDead | Premise::NodeIsOff(_) => PremiseState::Unknown,
             Premise::FencingFails(node) => self.fencing_fails(node),
+            Premise::PeerGetsFenced(name) => self.peer_gets_fenced(name),
+            Premise::NoStopHasFailed => self.no_stop_has_failed(),
             Premise::PlugIsWrong { device, node } => self.plug_is_wrong(device, node),
+        }
+    }
+
+    fn peer_gets_fenced(&self, name: &DrbdName) -> PremiseState {
+        let Some(status) = self.state().status.as_deref() else { return PremiseState::Unknown };
+        if status.options.fencing_enabled == Some(false) {
+            let open = "fencing is disabled, so decide which node may write. Only once the other is powered off: ";
+            return PremiseState::Refuted(fix![open, argv!["drbdadm", "resume-io", name]]);
+        }
+        let mut unclean = status.members.iter().filter(|member| member.state().is_unclean());
+        match unclean.find(|member| status.failed_fencing(&member.name).is_some()) {
+            Some(Member { name: node, .. }) => PremiseState::Refuted(Fix::advice(format!(
+                "the fencing of {node} has failed: I/O resumes only once it succeeds, or is confirmed"
+            ))),
+            None => PremiseState::Unknown,
+        }
+    }
+
+    fn no_stop_has_failed(&self) -> PremiseState {
+        let Some(status) = self.state().status.as_deref() else { return PremiseState::Unknown };
+        let is_blocked = |id: &ResourceId| status.primitives().any(|part| part.id == *id && part.blocked == Some(true));
+        let mut stops = status.failures.iter().filter(|failure| failure.task.as_deref() == Some("stop"));
+        match stops.find(|failure| is_blocked(&failure.resource)) {
+            Some(Failure { resource, node, .. }) => PremiseState::Refuted(Fix::advice(format!(
+                "first repair and clean up {resource}, or {node} is fenced for its failed stop"
+            ))),
+            None => PremiseState::Holds,
         }
     }
 

@@ -14,7 +14,7 @@ use crate::model::tools::pacemaker::config::{LeftoverKind, REBUILD_BAN_PREFIX};
 use crate::model::tools::pacemaker::member::{Member, NodeState};
 use crate::model::tools::pacemaker::resource::{Item, Primitive};
 use crate::model::tools::pacemaker::status::Failure;
-use crate::model::values::fixes::{Fix, Remedy, argv, fix, own, shell};
+use crate::model::values::fixes::{Fix, Remedy, argv, fix, own};
 use crate::model::values::ids::{Count, NodeName, ResourceId};
 use crate::wire::Stamp;
 
@@ -323,7 +323,7 @@ impl Cluster {
         Some(ReturnObstacle {
             harm: if will_repeat { ReturnHarm::SameFailure } else { ReturnHarm::Unknown },
             cause: format!("{node} was fenced {} {id} failed there", if stop.is_some() { "because" } else { "after" }),
-            fix: fix!["repair what made ", id.as_str(), " fail; the timeline: ", shell!["history"]],
+            fix: Fix::repair_of(id),
         })
     }
 }

@@ -2,10 +2,11 @@
 
 use core::time::Duration;
 
+use crate::model::cluster::open_incident::LONGEST_ROUND;
 use crate::model::cluster::reducer::Cluster;
 use crate::model::tools::pacemaker::quotations::AgentSubject;
 use crate::model::tools::pacemaker::status::FenceEvent;
-use crate::model::values::ids::NodeName;
+use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::text::Text;
 use crate::wire::Stamp;
 
@@ -23,7 +24,41 @@ pub struct FenceDecision {
     pub(crate) reason: Text,
 }
 
+/// Fencings of one node by the cluster, each soon after the one before.
+pub(in crate::model) struct FencingSeries {
+    pub(in crate::model) count: usize,
+    pub(in crate::model) first: Stamp,
+    pub(in crate::model) last: Stamp,
+    /// The resource whose failure has caused the last one.
+    pub(in crate::model) resource: ResourceId,
+    /// By then, the next round would have come.
+    pub(in crate::model) over_at: Stamp,
+}
+
 impl Cluster {
+    /// The series of a node that is back, until it has outlasted its last round twice. Each fencing erases the failure from the status.
+    pub(in crate::model) fn fencing_series(&self, node: &NodeName, now: Stamp) -> Option<FencingSeries> {
+        self.state().node(node).filter(|row| row.state.is_up())?;
+        let mut times: Vec<Stamp> = Vec::new();
+        for event in self.fencings_of(node).take_while(|event| event.requester().is_none()) {
+            let at = self.time_of_fencing(event)?;
+            if times.last().is_some_and(|later| later.since(at) > LONGEST_ROUND) {
+                break;
+            }
+            times.push(at);
+        }
+        let [last, before, ..] = times[..] else { return None };
+        let over_at = last + (2 * last.since(before)).min(LONGEST_ROUND);
+        let (_, decision) = self.fence_decision(self.fencings_of(node).next()?).filter(|_| now < over_at)?;
+        let resource = ResourceId::new(decision.reason.strip_suffix(" failed there")?);
+        Some(FencingSeries { count: times.len(), first: *times.last()?, last, resource, over_at })
+    }
+
+    /// How often a node was fenced since a moment. The records can lack a fencing for which that node was the DC.
+    pub(in crate::model) fn fencings_since(&self, node: &NodeName, since: Stamp) -> usize {
+        self.fencings_of(node).filter(|event| self.time_of_fencing(event).is_some_and(|at| at >= since)).count()
+    }
+
     /// The last fencing of a node, while it is recent or the node has not returned.
     pub fn fencing_to_explain(&self, node: &NodeName, now: Stamp) -> Option<&FenceEvent> {
         let last = self.fencings_of(node).next()?;

@@ -153,6 +153,11 @@ impl<'a> CauseSearch<'a> {
             (Rule::FencingFailed | Rule::FencingPending, Topic::Node(node)) => {
                 self.find(&[Rule::NodeStray], node).or_else(|| self.of_fenced(node))
             }
+            (Rule::FencingRepeats, Topic::Node(node)) => {
+                let incident = self.cluster.open_incident(self.now);
+                let is_its_loop = incident.is_some_and(|own| self.cluster.is_between_rounds(own, node, self.now));
+                self.first_of(Rule::FirstFailure).filter(|_| is_its_loop)
+            }
             (Rule::Unfenceable, Topic::Node(node)) => match self.cluster.fenceability(node, &[]).device_obstacle() {
                 Some(FenceObstacle::Program(missing)) => {
                     self.find(&[Rule::FenceAgentMissing, Rule::ProgramMissing], &missing.node)

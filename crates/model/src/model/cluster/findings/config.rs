@@ -201,7 +201,7 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     let of_handler = kind == LeftoverKind::DrbdHandler;
     let remove = Fix::deletion("rsc_location", id);
     let (rule, help) = if of_handler && severity == Severity::Info {
-        (Rule::HandlerConstraint, Fix::advice("wait for the end of the resync"))
+        (Rule::HandlerConstraint, Fix::advice("it ends once all copies are connected and UpToDate"))
     } else if is_of_rebuild {
         (Rule::LeftOver, end_of_rebuild(&node))
     } else if of_handler {

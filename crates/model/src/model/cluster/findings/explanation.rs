@@ -82,7 +82,8 @@ pub struct ExplanationEntry {
     pub finding: Option<usize>,
     /// The lines that tell most, and that no entry of a higher rank has.
     pub quotes: Vec<Quote>,
-    pub further_quotes: Vec<Quote>,
+    /// All lines in their order, if there are more.
+    pub(super) whole_quotation: Option<Vec<Quote>>,
     /// Its own fix, as far as the fix of the incident lacks it.
     pub steps: Vec<Fix>,
 }
@@ -110,8 +111,8 @@ pub enum ExplanationScope {
 
 impl ExplanationEntry {
     pub(super) fn new(kind: EntryKind, title: impl Into<Text>) -> Self {
-        let (quotes, further_quotes, steps) = (Vec::new(), Vec::new(), Vec::new());
-        Self { kind, title: title.into(), at: None, finding: None, quotes, further_quotes, steps }
+        let (quotes, steps) = (Vec::new(), Vec::new());
+        Self { kind, title: title.into(), at: None, finding: None, quotes, whole_quotation: None, steps }
     }
 
     fn of_finding(kind: EntryKind, cluster: &Cluster, position: usize) -> Self {
@@ -121,12 +122,16 @@ impl ExplanationEntry {
         entry.quoting(problem, 0, None)
     }
 
+    pub fn all_quotes(&self) -> &[Quote] {
+        self.whole_quotation.as_deref().unwrap_or(&self.quotes)
+    }
+
     /// `shown`: the finding whose lines are left out.
     fn quoting(mut self, problem: &Finding, most: usize, shown: Option<&Finding>) -> Self {
         let is_new = |quote: &&Quote| shown.is_none_or(|shown| !shown.has_quote(quote));
         self.quotes = problem.telling_quotes(FIRST_QUOTES).into_iter().filter(is_new).take(most).cloned().collect();
-        self.further_quotes =
-            problem.quotes.iter().filter(is_new).filter(|own| !self.quotes.contains(own)).cloned().collect();
+        let whole: Vec<Quote> = problem.quotes.iter().filter(is_new).cloned().collect();
+        self.whole_quotation = (whole.len() > self.quotes.len()).then_some(whole);
         self
     }
 }
@@ -144,7 +149,7 @@ impl IncidentExplanation {
             |entry: &&ExplanationEntry| entry.kind.most_at_top() > 0 && entry.kind != EntryKind::LastChange;
         let has_more_entries =
             self.entries.iter().filter(is_evidence).count() > self.top().into_iter().filter(is_evidence).count();
-        let has_more_quotes = self.entries.iter().any(|entry| !entry.further_quotes.is_empty());
+        let has_more_quotes = self.entries.iter().any(|entry| entry.whole_quotation.is_some());
         let has_more = self.is_unexplained || self.has_differing_files || has_more_entries || has_more_quotes;
         self.without_searches(&self.steps, has_more)
     }
@@ -288,8 +293,12 @@ impl<'a> OpenIncident<'a> {
             entries.extend(super::beginning::entries(cluster, self.index, &self.problems, &self.things, self.now));
         }
         entries.extend(self.related_findings());
-        let quotes = entries.iter().flat_map(|entry| entry.quotes.iter().chain(&entry.further_quotes));
-        let owners = owners_in(cluster, self.index, quotes, cause.subject.resource());
+        let quotes = entries.iter().flat_map(ExplanationEntry::all_quotes).map(|quote| quote.line.description.as_str());
+        // The title of a failure quotes the exit reason of its agent.
+        let failures = [cause].into_iter().chain(self.first_failure.map(|position| &cluster.findings()[position]));
+        let failures = failures.filter(|own| own.rule.is_failure() || own.rule == Rule::FirstFailure);
+        let lines = quotes.chain(failures.map(|failure| failure.title.as_str()));
+        let owners = owners_in(cluster, self.index, lines, cause.subject.resource());
         entries.extend(owners.into_iter().map(|line| ExplanationEntry::new(EntryKind::Owner, line)));
         for result in cluster.failure_details().pings.iter().filter(|_| self.things.has_fencing) {
             let entry = ExplanationEntry::new(EntryKind::Ping, result.to_string());
@@ -318,7 +327,7 @@ impl<'a> OpenIncident<'a> {
             let entry = ExplanationEntry::of_finding(kind, cluster, *position);
             let ends_with_cause = follows && cluster.findings()[*position].rule.ends_with_cause();
             let steps = if ends_with_cause { Vec::new() } else { entry.steps.clone() };
-            entries.push(ExplanationEntry { steps, further_quotes: Vec::new(), ..entry });
+            entries.push(ExplanationEntry { steps, whole_quotation: None, ..entry });
         }
         entries.sort_by_key(|entry| entry.kind);
         let steps = self.steps();

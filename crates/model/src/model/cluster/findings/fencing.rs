@@ -1,12 +1,13 @@
 //! Fencing: configuration, devices and history.
 
-use super::context::{RuleContext, in_maintenance};
+use super::context::{RuleContext, in_maintenance, span};
 use super::failures::with_quotes;
 use super::finding::Finding;
 use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, Severity, UNFENCE, Unfencing, critical, info, raise, raise_after, unknown, warning};
 use crate::model::cluster::fencing::fenceability::FenceObstacle;
+use crate::model::cluster::fencing::reason::FencingSeries;
 use crate::model::tools::fencing::fence_setup::is_nonzero;
 use crate::model::tools::pacemaker::config::Score;
 use crate::model::tools::pacemaker::member::Member;
@@ -68,7 +69,7 @@ impl UnfencedCluster {
         let problem = self
             .problem(Rule::FencingDisabled, title)
             .meaning("Only fencing ensures that the resources of a lost node have stopped")
-            .help(fix![first, Fix::set_option(option, "true")]);
+            .help(fix![first, Fix::set_option(option, "true")].implying(Premise::NoStopHasFailed));
         if devices == 0 { problem.completable() } else { problem }
     }
 
@@ -182,7 +183,7 @@ pub fn manual_fencing_steps(node: &NodeName) -> [Fix; 3] {
     ]
 }
 
-/// Pending and failed fencing, by node.
+/// Pending, failed and repeated fencing, by node.
 pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(status) = context.status() else { return Vec::new() };
     let Some(events) = &status.fencing else {
@@ -191,7 +192,23 @@ pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut targets: Vec<&NodeName> = events.iter().map(|event| &event.target).collect();
     targets.sort();
     targets.dedup();
-    targets.into_iter().filter_map(|target| target_finding(context, status, target)).collect()
+    let mut results = Vec::new();
+    for target in targets {
+        results.extend(target_finding(context, status, target));
+        results.extend(repeated(context, target).map(raise));
+    }
+    results
+}
+
+/// Between the rounds of a fencing loop, the status shows nothing else.
+fn repeated(context: &RuleContext<'_>, node: &NodeName) -> Option<Finding> {
+    let FencingSeries { count, first, last, resource, over_at } = context.cluster.fencing_series(node, context.now)?;
+    let (period, rest) = (span(last.since(first).as_secs()), span(over_at.since(last).as_secs()));
+    let title = format!("{node} was fenced {count} times within {period}, last because {resource} failed there");
+    let finding = warning(Rule::FencingRepeats, node, title)
+        .since(last)
+        .meaning(format!("A fencing erases the failure, so it can repeat. This ends {rest} after the last fencing"));
+    Some(finding.help(Fix::repair_of(&resource)))
 }
 
 fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleOutcome> {

@@ -35,6 +35,7 @@ fn of_incident(context: &RuleContext<'_>, incident: &PastIncident) -> Option<Fin
         *fencings.entry(node).or_default() += 1;
     }
     for (node, number) in fencings {
+        let number = number.max(context.cluster.fencings_since(node, incident.began));
         let times = if number > 1 { format!(" {}", count(number, "time")) } else { String::new() };
         problem.extend_title(&format!("{node} was fenced{times}"));
     }

@@ -1,6 +1,5 @@
 //! Names the resource behind an address, a mount point or a device in a quoted line, with the node on which it runs.
 
-use super::Quote;
 use super::context::on;
 use crate::model::cluster::reducer::Cluster;
 use crate::model::cluster::resource_index::ResourceIndex;
@@ -12,10 +11,10 @@ use crate::model::values::ids::ResourceId;
 pub(super) fn owners_in<'q>(
     cluster: &Cluster,
     index: &ResourceIndex<'_>,
-    quotes: impl Iterator<Item = &'q Quote>,
+    quotes: impl Iterator<Item = &'q str>,
     subject: Option<&ResourceId>,
 ) -> Vec<String> {
-    let tokens: Vec<&str> = quotes.flat_map(|quote| address_or_path_tokens(&quote.line.description)).collect();
+    let tokens: Vec<&str> = quotes.flat_map(address_or_path_tokens).collect();
     let chains = &cluster.readiness().inspection.chains;
     let mut lines = Vec::new();
     let mut add = |thing: &str, owner: &ResourceId| {

@@ -10,7 +10,7 @@ use crate::model::state::DrbdConnection;
 use crate::model::state::replicas::ReplicaSet;
 use crate::model::tools::drbd::replication::{ConnectionState, DrbdRole};
 use crate::model::tools::tool_value::ValueSubject;
-use crate::model::values::fixes::{Fix, Remedy, argv, fix};
+use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix};
 use crate::model::values::ids::NodeName;
 use crate::model::values::phrases::DO_NOT_FAIL_OVER;
 use crate::model::values::text::Text;
@@ -221,7 +221,8 @@ fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
     let reasons = why.iter().filter(|reason| **reason != "user" || why.len() == 1);
     let steps = reasons.map(|reason| match *reason {
         "user" => fix![format!("on {first}: "), argv!["drbdadm", "resume-io", name]],
-        "fencing" => Fix::advice("wait for the fencing of the peer; I/O resumes after it"),
+        "fencing" => Fix::advice("wait for the fencing of the peer; I/O resumes after it")
+            .implying(Premise::PeerGetsFenced(name.clone())),
         "quorum" if lacks_peer(replica, first) => Fix::advice("start the missing peers; I/O resumes with quorum"),
         _ => fix![format!("on {first}: "), argv!["drbdadm", "status", name], "; cause: journalctl -k | grep drbd"],
     });

@@ -84,6 +84,7 @@ rules! {
     NodeMaintenance      "node-maintenance"       Status   0     -        Out   -        -       -        -      -        -        -         With(Rule::NodeUnreachable);
     FencingFailed        "fencing-failed"         Status   0     -        Other -        -       Fencer   -      Failover Always   -         Own(fencing::history);
     FencingPending       "fencing-pending"        Status   0     -        Other -        Passing Fencer   -      -        -        -         With(Rule::FencingFailed);
+    FencingRepeats       "fencing-repeats"        Status   0     -        -     -        -       -        -      -        Always   -         With(Rule::FencingFailed);
     Unfencing            "unfencing"              Status   0     -        -     -        -       Fencer   -      -        -        -         With(Rule::FencingFailed);
     // rule              id                       needs    delay kind     node  harms    run     log      counts refutes  incident causes    check
     TwoWithoutFencing    "two-without-fencing"    Status   0     Standing -     Failover -       -        -      Failover -        -         Own(fencing::available);

@@ -1,6 +1,6 @@
 //! The fixes that findings, `why`, previews and the plan of an adopted cluster share.
 
-use super::{Fix, FixPart, Remedy, argv, fix};
+use super::{Fix, FixPart, Remedy, argv, fix, shell};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::wire::Argv;
 
@@ -38,6 +38,11 @@ impl Fix {
 
     pub fn after_repair_of_node(self, node: &NodeName) -> Self {
         self.after_repair(Remedy::Logs(ResourceId::new(node)))
+    }
+
+    /// For a failure that only the history still has.
+    pub(crate) fn repair_of(resource: &ResourceId) -> Self {
+        fix!["repair what made ", resource.as_str(), " fail; the timeline: ", shell!["history"]]
     }
 
     pub(crate) fn confirm_off(node: &NodeName) -> Self {
