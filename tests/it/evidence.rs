@@ -1,6 +1,7 @@
 //! What an explanation quotes and resolves, and what it keeps while a failure repeats.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
+use std::fmt::Write as _;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -161,12 +162,23 @@ async fn failed_stop_ranks_above_its_fencing_and_stays() {
 
 #[tokio::test(start_paused = true)]
 async fn cluster_is_not_healthy_between_the_rounds_of_a_fencing_loop() {
-    let session = &mut pair().await;
-    constrain(session, r#"<rsc_location id="home" rsc="web" node="ha-node-2" score="INFINITY"/>"#).await;
-    session.demo.with_sim(|sim| sim.break_stop(1, "web-app"));
+    let single = r#"<primitive id="batch" class="ocf" provider="heartbeat" type="Dummy">
+        <operations><op id="batch-monitor" name="monitor" interval="10s"/></operations></primitive></resources>"#;
+    let session = &mut cluster(&TWO_NODES.replace("</resources>", single)).await;
+    constrain(session, r#"<rsc_location id="home" rsc="batch" node="ha-node-2" score="INFINITY"/>"#).await;
+    session.demo.with_sim(|sim| sim.break_stop(1, "batch"));
+    // The simulator logs a decision only for a lost node.
+    let log = Rc::new(RefCell::new(format!("@hatui-clock {} +0000\n", session.app.session.now().secs())));
+    let logged = Rc::clone(&log);
+    session.own_answer = Box::new(move |_, argv| {
+        argv.arguments().iter().any(|argument| argument == "victim").then(|| logged.borrow().clone())
+    });
     for round in 1..=2 {
         assert!(session.finding("fencing-repeats").is_none());
-        inject(session, FaultTarget::Resource("web-app".to_owned()));
+        let at = session.app.session.now().utc().replace(' ', "T");
+        let decision = "pacemaker-schedulerd[8]: warning: Cluster node ha-node-2 will be fenced: batch failed there";
+        writeln!(log.borrow_mut(), "{at} ha-node-1 {decision}").unwrap();
+        inject(session, FaultTarget::Resource("batch".to_owned()));
         until_found(session, "node-offline").await;
         pass(session, 90).await;
         session.answer_history().await;
@@ -174,11 +186,8 @@ async fn cluster_is_not_healthy_between_the_rounds_of_a_fencing_loop() {
         assert_eq!(top(session).starts_with("HEALTHY"), round == 1, "{}", top(session));
     }
     let page = page_of(session, ExplanationScope::Cluster);
-    assert!(page.starts_with("cause: ") && page.lines().next().unwrap().contains("web-app"), "{page}");
-    assert!(
-        page.contains("ha-node-2 was fenced 2 times within") && page.contains("repair what made web-app"),
-        "{page}"
-    );
+    assert!(page.starts_with("cause: ") && page.lines().next().unwrap().contains("batch"), "{page}");
+    assert!(page.contains("ha-node-2 was fenced 2 times within") && page.contains("repair what made batch"), "{page}");
 
     pass(session, 150).await;
     assert!(top(session).starts_with("HEALTHY"), "{}", top(session));

@@ -96,10 +96,11 @@ fn every_rule_fires_in_some_case() {
         .chain(crate::machines::RULES.map(str::to_owned))
         .collect();
     // These need other data than the cases have: see `causes`, `databases`, `feeds`, `hidden_causes`, `failover`, `open_incident`,
-    // `ordinary_states`, `fence_evidence`, `explanation`, and the tests of `observe::setup::membership`.
+    // `ordinary_states`, `fence_evidence`, `evidence`, `explanation`, and the tests of `observe::setup::membership`.
     let elsewhere = [
         "ticket-missing",
         "unfenceable",
+        "fencing-repeats",
         "fence-refuted",
         "fence-call-failed",
         "fence-plug-conflict",

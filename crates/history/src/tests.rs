@@ -385,3 +385,15 @@ fn rounds_of_a_fencing_loop_are_one_open_incident() {
     assert_eq!((history.incidents.len(), past.len()), (4, 2), "{past:#?}");
     assert_eq!((past[0].fenced.len(), past[0].failures[0].ended.secs()), (3, utc("2026-10-24T03:10:00").secs()));
 }
+
+#[test]
+fn failed_stop_does_not_inherit_the_reason_of_its_monitor() {
+    let log = "2026-10-24T03:10:00+00:00 a pacemaker-execd[1]: info: db_monitor_3000[9] error output [ ocf-exit-reason:queue is stuck ]
+         2026-10-24T03:10:00+00:00 a pacemaker-controld[1]: notice: Result of monitor operation for db on a: error (queue is stuck)
+         2026-10-24T03:10:00+00:00 a pacemaker-controld[1]: notice: db_monitor_3000@a output [ ocf-exit-reason:queue is stuck ]
+         2026-10-24T03:10:00+00:00 a pacemaker-controld[1]: notice: Result of stop operation for db on a: error
+         ";
+    let past = history(&["2026-10-24T03:00:00"], log).past_incidents().all;
+    let has_reason: Vec<bool> = past[0].failures.iter().map(|past| past.description.contains("stuck")).collect();
+    assert_eq!(has_reason, [true, false], "{past:#?}");
+}

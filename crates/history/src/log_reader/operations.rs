@@ -20,11 +20,21 @@ impl<'a> LogReader<'a> {
         }
     }
 
+    /// The reason that the agent has given since its last result. That result can be logged before its own reason.
     fn exit_reason_of(&self, failed: &str) -> Option<&'a str> {
-        self.before(SAME_TIME).find_map(|line| match line {
-            Meaning::ExitReason { resource, reason } if resource == failed => Some(reason),
-            _ => None,
-        })
+        let mut found = None;
+        for line in self.before(SAME_TIME) {
+            match line {
+                Meaning::ExitReason { resource, reason } if resource == failed => found = found.or(Some(reason)),
+                Meaning::Result { resource, result, .. } | Meaning::LocalResult { resource, result, .. }
+                    if resource == failed =>
+                {
+                    return found.filter(|reason| !result.contains(reason));
+                }
+                _ => {}
+            }
+        }
+        found
     }
 
     fn read_result(&mut self, task: &'a str, resource: &'a str, node: &'a str, text: &str) {

@@ -119,6 +119,7 @@ fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
         [one] if one.rule == Rule::ResourceDown && cause.rule.is_stop() => HeaderLine::of(one),
         _ if cause.severity == group.severity && services.is_empty() => HeaderLine::of(cause),
         _ if cause.severity == group.severity => HeaderLine::of(cause).and(&group.size_clause),
+        [] if worst.rule == Rule::FencingRepeats => HeaderLine::of(cause).and("; that can repeat"),
         [] if cause.rule == Rule::FirstFailure => HeaderLine::of(worst).after(&format!("{}; now ", cause.title)),
         [] if worst.rule == Rule::NoFailover => HeaderLine::Other(format!("no failover: {}", cause.title)),
         [] => HeaderLine::of(worst).and(&format!("; cause: {}", cause.title)),

@@ -251,7 +251,7 @@ impl Cluster {
             OpenReason::ChangeKeepsServiceDown
         } else if incident.failures.iter().any(stands)
             || self.failures_that_keep_out(incident).next().is_some()
-            || incident.fenced.iter().any(|node| self.is_between_rounds(incident, node, now))
+            || incident.fenced.iter().any(|node| self.is_loop_of(incident, node, now))
         {
             OpenReason::Failure
         } else {
@@ -275,8 +275,8 @@ impl Cluster {
         incident.fencing_failures().filter(|past| self.is_out_for(incident, past)).map(|past| &past.failure)
     }
 
-    /// Whether a node is back from a series of fencings for a failure of this incident.
-    pub(in crate::model) fn is_between_rounds(&self, incident: &PastIncident, node: &NodeName, now: Stamp) -> bool {
+    /// Whether a node is in a series of fencings for a failure of this incident.
+    pub(in crate::model) fn is_loop_of(&self, incident: &PastIncident, node: &NodeName, now: Stamp) -> bool {
         let Some(series) = self.fencing_series(node, now) else { return false };
         incident.failures.iter().any(|past| {
             past.failure.node == *node

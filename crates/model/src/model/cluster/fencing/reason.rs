@@ -36,9 +36,8 @@ pub(in crate::model) struct FencingSeries {
 }
 
 impl Cluster {
-    /// The series of a node that is back, until it has outlasted its last round twice. Each fencing erases the failure from the status.
+    /// The series of a node, until twice the time of its last round has passed. Each fencing erases the failure from the status.
     pub(in crate::model) fn fencing_series(&self, node: &NodeName, now: Stamp) -> Option<FencingSeries> {
-        self.state().node(node).filter(|row| row.state.is_up())?;
         let mut times: Vec<Stamp> = Vec::new();
         for event in self.fencings_of(node).take_while(|event| event.requester().is_none()) {
             let at = self.time_of_fencing(event)?;
@@ -105,8 +104,10 @@ impl Cluster {
 }
 
 impl FenceEvent {
-    /// The program that has asked for it, unless that was the cluster itself.
+    /// The program that has asked for it, unless that was the cluster itself. A request that the victim has passed on to another node,
+    /// as a DC does, only has the name of the fencer.
     pub fn requester(&self) -> Option<&str> {
-        self.client.as_ref()?.split('.').next().filter(|program| !matches!(*program, "pacemaker-controld" | "crmd"))
+        const DAEMONS: [&str; 4] = ["pacemaker-controld", "crmd", "pacemaker-fenced", "stonith-ng"];
+        self.client.as_ref()?.split('.').next().filter(|program| !DAEMONS.contains(program))
     }
 }

@@ -148,14 +148,14 @@ impl<'a> CauseSearch<'a> {
             (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
             (Rule::NodeOffline | Rule::NodeUnclean, Topic::Node(node)) => {
                 let own = self.find(&[Rule::NotReset, Rule::NodeStray, Rule::SbdSlot], node);
-                own.or_else(|| self.of_node(node)).or_else(|| self.of_fenced(node))
+                own.or_else(|| self.of_node(node)).or_else(|| self.of_fenced(node)).or_else(|| self.of_loop(node))
             }
             (Rule::FencingFailed | Rule::FencingPending, Topic::Node(node)) => {
                 self.find(&[Rule::NodeStray], node).or_else(|| self.of_fenced(node))
             }
             (Rule::FencingRepeats, Topic::Node(node)) => {
                 let incident = self.cluster.open_incident(self.now);
-                let is_its_loop = incident.is_some_and(|own| self.cluster.is_between_rounds(own, node, self.now));
+                let is_its_loop = incident.is_some_and(|own| self.cluster.is_loop_of(own, node, self.now));
                 self.first_of(Rule::FirstFailure).filter(|_| is_its_loop)
             }
             (Rule::Unfenceable, Topic::Node(node)) => match self.cluster.fenceability(node, &[]).device_obstacle() {
@@ -388,6 +388,11 @@ impl<'a> CauseSearch<'a> {
         let fails_again = self.status.failures.iter().any(|failure| failure.node == *node);
         let is_for_it = has_caused_it && (fails_again || self.cluster.standing_fencing(node).is_some());
         self.first_of(Rule::FirstFailure).filter(|_| is_for_it && self.status.failed_fencing(node).is_none())
+    }
+
+    /// The series whose last fencing keeps a node out. Unlike the first failure, it needs no records of that node.
+    fn of_loop(&self, node: &NodeName) -> Option<usize> {
+        self.cluster.standing_fencing(node).and_then(|_| self.find(&[Rule::FencingRepeats], node))
     }
 
     /// The state of a Remote or guest node follows from its resource. A needed fencing is a cause in itself.

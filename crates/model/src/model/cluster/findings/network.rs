@@ -7,6 +7,7 @@ use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, raise, warning};
 use crate::model::cluster::tables::{BrokenPath, PathUse};
+use crate::model::reports::connection::ConnectionErrorKind;
 use crate::model::reports::view::View;
 use crate::model::tools::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::values::fixes::{Fix, Remedy, argv, fix};
@@ -77,7 +78,11 @@ fn concerns(context: &RuleContext<'_>, problem: &Finding, path: &BrokenPath<'_>)
     match (&path.purpose, problem.rule) {
         (PathUse::Link(_), Rule::SplitCluster | Rule::NoQuorum | Rule::WaitsForAll) => one != other,
         (PathUse::Link(_), Rule::NodeOffline) => {
-            one != other && nodes.iter().any(|node| problem.subject.involves(node))
+            // The links of a node that has just started are not up yet.
+            let is_starting = |node: &NodeName| {
+                context.cluster.connected_view(node).and_then(View::no_status) == Some(ConnectionErrorKind::Starting)
+            };
+            one != other && nodes.iter().any(|node| problem.subject.involves(node) && !is_starting(node))
         }
         (PathUse::Link(number), Rule::LinkDown | Rule::LinksDown | Rule::LinkDisputed) => {
             problem.subject.includes_link(*number, nodes)
