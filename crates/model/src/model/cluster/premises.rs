@@ -9,7 +9,7 @@ use crate::model::tools::drbd::replication::DiskState;
 use crate::model::tools::pacemaker::member::{Member, NodeKind};
 use crate::model::tools::pacemaker::status::{Failure, FenceStatus};
 use crate::model::values::fixes::{Fix, Premise, argv, fix};
-use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
+use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::units::joined;
 
 enum PremiseState {
@@ -59,17 +59,18 @@ impl Cluster {
             }
             Premise::NodeIsStopped | Premise::NodesAreDead | Premise::NodeIsOff(_) => PremiseState::Unknown,
             Premise::FencingFails(node) => self.fencing_fails(node),
-            Premise::PeerGetsFenced(name) => self.peer_gets_fenced(name),
+            Premise::PeerGetsFenced => self.peer_gets_fenced(),
             Premise::NoStopHasFailed => self.no_stop_has_failed(),
             Premise::PlugIsWrong { device, node } => self.plug_is_wrong(device, node),
         }
     }
 
-    fn peer_gets_fenced(&self, name: &DrbdName) -> PremiseState {
+    fn peer_gets_fenced(&self) -> PremiseState {
         let Some(status) = self.state().status.as_deref() else { return PremiseState::Unknown };
         if status.options.fencing_enabled == Some(false) {
-            let open = "fencing is disabled, so decide which node may write. Only once the other is powered off: ";
-            return PremiseState::Refuted(fix![open, argv!["drbdadm", "resume-io", name]]);
+            // `resume-io` would also end the suspensions that protect the data, and another copy can be newer.
+            let open = "fencing is disabled, so waiting does not help: restore the connection to the peer";
+            return PremiseState::Refuted(Fix::advice(open));
         }
         let mut unclean = status.members.iter().filter(|member| member.state().is_unclean());
         match unclean.find(|member| status.failed_fencing(&member.name).is_some()) {

@@ -221,8 +221,9 @@ fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
     let reasons = why.iter().filter(|reason| **reason != "user" || why.len() == 1);
     let steps = reasons.map(|reason| match *reason {
         "user" => fix![format!("on {first}: "), argv!["drbdadm", "resume-io", name]],
-        "fencing" => Fix::advice("wait for the fencing of the peer; I/O resumes after it")
-            .implying(Premise::PeerGetsFenced(name.clone())),
+        "fencing" => {
+            Fix::advice("wait for the fencing of the peer; I/O resumes after it").implying(Premise::PeerGetsFenced)
+        }
         "quorum" if lacks_peer(replica, first) => Fix::advice("start the missing peers; I/O resumes with quorum"),
         _ => fix![format!("on {first}: "), argv!["drbdadm", "status", name], "; cause: journalctl -k | grep drbd"],
     });

@@ -13,8 +13,8 @@ pub(crate) enum Premise {
     NodeIsOff(NodeName),
     /// The cluster does not get this node fenced by itself.
     FencingFails(NodeName),
-    /// The cluster is going to fence the peer for which this DRBD resource waits.
-    PeerGetsFenced(DrbdName),
+    /// The cluster is going to fence the peer for which DRBD waits.
+    PeerGetsFenced,
     /// No failed stop stands, for which its node would be fenced.
     NoStopHasFailed,
     /// The plug or the address of the device selects a machine other than that of the node.
@@ -33,7 +33,7 @@ impl Premise {
             Self::NodesAreDead => "only if they are dead: ".to_owned(),
             Self::NodeIsOff(node) => format!("only if {node} is powered off (otherwise you risk data corruption): "),
             Self::FencingFails(_) => "if fencing fails, ".to_owned(),
-            Self::PeerGetsFenced(_) => "if the cluster fences the peer: ".to_owned(),
+            Self::PeerGetsFenced => "if the cluster fences the peer: ".to_owned(),
             Self::NoStopHasFailed => "if no stop has failed: ".to_owned(),
             Self::PlugIsWrong { .. } => "if it selects another machine, ".to_owned(),
         }
