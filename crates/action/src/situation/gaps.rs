@@ -1,7 +1,7 @@
 //! What keeps a cluster from being whole. An ignored finding changes nothing here.
 
 use core::fmt;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::cluster::votes::QdeviceFault;
@@ -168,8 +168,10 @@ pub(crate) fn allowing(names: &[String]) -> Fix {
 /// The gaps for people: each cause once.
 pub fn lines(gaps: &[ClusterGap]) -> Vec<GapLine> {
     let mut groups: Vec<Vec<&ClusterGap>> = Vec::new();
+    let mut positions: BTreeMap<(GapKind, &str), usize> = BTreeMap::new();
     for gap in gaps {
-        match groups.iter_mut().find(|group| (group[0].kind, &group[0].cause) == (gap.kind, &gap.cause)) {
+        let position = *positions.entry((gap.kind, &gap.cause)).or_insert(groups.len());
+        match groups.get_mut(position) {
             Some(group) => group.push(gap),
             None => groups.push(vec![gap]),
         }
@@ -517,24 +519,24 @@ fn failure_gaps(situation: Situation<'_>, status: &PacemakerStatus) -> Vec<Clust
         ClusterGap { resource: Some(id), ..gap }
     };
     let barring = || status.fail_counts.iter().filter(|count| count.is_reached());
+    let barred: BTreeSet<_> = barring().map(|count| (count.resource.without_instance(), &count.node)).collect();
+    let broken: BTreeSet<_> =
+        status.primitives().filter(|part| part.has_failed()).map(|part| part.id.without_instance()).collect();
     let of_failure = |failure: &Failure| {
         let (id, node) = (plain(&failure.resource), &failure.node);
-        let is_barred = barring().any(|count| plain(&count.resource) == id && count.node == *node);
-        let is_broken = status.primitives().any(|part| plain(&part.id) == id && part.has_failed());
         let cause = format!("{id} has failed on {node} ({})", failure.description());
         ClusterGap {
             occasion: failure.epoch().map(|at| at.to_string()),
-            is_minor: !is_barred && !is_broken,
+            is_minor: !barred.contains(&(id.as_str(), node)) && !broken.contains(id.as_str()),
             ..gap_of(id, node, cause)
         }
     };
     let mut gaps: Vec<ClusterGap> = status.failures.iter().map(of_failure).collect();
-    for count in barring() {
+    let mut known: BTreeSet<_> =
+        status.failures.iter().map(|failure| (failure.resource.without_instance(), &failure.node)).collect();
+    for count in barring().filter(|count| known.insert((count.resource.without_instance(), &count.node))) {
         let (id, node) = (plain(&count.resource), &count.node);
-        let gap = gap_of(id.clone(), node, format!("the fail count of {id} bars it from {node}"));
-        if gaps.iter().all(|known| known.subject != gap.subject) {
-            gaps.push(gap);
-        }
+        gaps.push(gap_of(id.clone(), node, format!("the fail count of {id} bars it from {node}")));
     }
     gaps.retain(|gap| gap.nodes.iter().all(|node| is_up(situation, node)));
     gaps

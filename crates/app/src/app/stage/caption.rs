@@ -127,8 +127,7 @@ impl App {
         parts.retain(|(_, part)| !((part.role.is_moving() || part.has_failed()) && self.is_on_lost_node(part)));
         let down = self.services_down();
         let under_way = parts.iter().find_map(|(item, part)| {
-            let (id, node, is_service) =
-                (item.id(), part.on.first()?, self.services().any(|own| own.id() == item.id()));
+            let (id, node, is_service) = (item.id(), part.on.first()?, item.has_clients());
             Some(match super::transition(part)? {
                 Role::Demoting => format!("{node} hands over the data"),
                 Role::Promoting if self.has_run_elsewhere(part, node) => format!("{node} takes over the data"),
@@ -143,7 +142,7 @@ impl App {
             return Some(Caption::new(Tone::Warn, text));
         }
         let failed =
-            parts.iter().find(|(item, part)| down.iter().any(|own| own.id() == item.id()) && part.has_failed());
+            parts.iter().find(|(item, part)| part.has_failed() && down.iter().any(|own| own.id() == item.id()));
         if let Some((id, node)) = failed.and_then(|(item, part)| Some((item.id(), part.on.first()?))) {
             return Some(Caption::new(Tone::Bad, format!("{id} has failed on {node}")));
         }

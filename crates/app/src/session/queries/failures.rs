@@ -188,7 +188,10 @@ fn wanted_logs(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<W
         let key = |node: &NodeName| LogKey { subject: AgentSubject::Fencing(event.target.clone()), node: node.clone() };
         wanted.extend(event.delegate.iter().map(|node| plain(key(node), event.completed_epoch.unwrap_or(0))));
     }
-    let mut of_failures: Vec<_> = status.failures.iter().filter_map(|failure| log_of(failure, cluster)).collect();
+    let mut failed_keys = BTreeSet::new();
+    let of_failures = status.failures.iter().filter_map(|failure| log_of(failure, cluster));
+    let mut of_failures: Vec<_> =
+        of_failures.filter(|log| failed_keys.insert(log.key.clone())).take(MOST_LOGS).collect();
     // A node on which the resource runs shows what a good start writes.
     let of_good_runs: Vec<_> = of_failures.iter().filter_map(|failed| log_of_good_run(failed, status)).collect();
     for slow in cluster.findings().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
