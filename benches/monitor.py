@@ -56,7 +56,7 @@ LIVE_PAGES: Pages = {
     "times": (b"T", "┏ failover and action times"),
     "changes": (b"Z", "┏ changes"),
     "logs": (b"1L", "┏ logs: node-"),
-    "preview": (b"1gs", r"Now → after|The cluster would|Esc.{1,3}\[ "),
+    "preview": (b"1gs", "Now → after|The cluster would|┏ standby.* Up Down scroll"),
 }
 
 
