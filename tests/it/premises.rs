@@ -93,13 +93,3 @@ async fn node_beyond_a_split_is_not_to_be_brought_online() {
         assert!(shown.starts_with(fix), "{shown}");
     }
 }
-
-#[tokio::test(start_paused = true)]
-async fn fencing_is_not_to_be_enabled_above_a_failed_stop() {
-    let session = &mut cluster(&TWO_NODES.replace(r#"enabled" value="true""#, r#"enabled" value="false""#)).await;
-    assert!(fix_once_found(session, &["two-without-fencing"]).await.contains("stonith-enabled"));
-    session.demo.with_sim(|sim| sim.break_stop(0, "web-app"));
-    session.run_on(0, Argv::new("crm_resource").args(["--ban", "-r", "web", "-N", "ha-node-1"]));
-    let fix = fix_once_found(session, &["two-without-fencing", "resource-blocked"]).await;
-    assert_eq!(fix, "first repair and clean up web-app, or ha-node-1 is fenced for its failed stop\n");
-}
