@@ -15,6 +15,11 @@ use crate::log::Entry;
 pub use corosync::stall_length;
 use wording::{Verdict, Wording};
 
+/// The resource in a reason for a fencing such as `db failed there`.
+pub fn resource_in_fence_reason(reason: &str) -> Option<&str> {
+    reason.strip_suffix(" failed there")
+}
+
 /// The meaning of a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the parts of the message")]

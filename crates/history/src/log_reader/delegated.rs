@@ -6,7 +6,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use hatui_parsers::history::meaning::{Meaning, PlanLine, PlannedVerb, WarningKind};
+use hatui_parsers::history::meaning::{Meaning, PlanLine, PlannedVerb, WarningKind, resource_in_fence_reason};
 
 use super::super::logs::RECENT_FAILURE;
 use super::super::occurrence::{AgentCall, CallResult, Occurrence, OccurrenceKind};
@@ -62,7 +62,7 @@ impl<'a> LogReader<'a> {
                 }
             }
             Meaning::WillBeFenced { target, reason } => {
-                if let Some(resource) = reason.strip_suffix(" failed there") {
+                if let Some(resource) = resource_in_fence_reason(reason) {
                     self.read_recovery(resource, target);
                 }
             }

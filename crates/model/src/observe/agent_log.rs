@@ -1,20 +1,20 @@
 //! The lines of agents and of their programs: the program that reads them on a node, and its output → the model's types.
 
 use hatui_parsers::agent_runs::{self, Run};
-use hatui_parsers::history::meaning::{Meaning, meaning};
+use hatui_parsers::history::meaning::{Meaning, meaning, resource_in_fence_reason};
 use hatui_parsers::log::{self, Entry};
 
 use super::journal::weight;
 use super::logs::QueryClock;
 use super::messages::{public_message, shape};
 use super::node_program;
-use crate::model::Text;
 use crate::model::cluster::fencing::reason::FenceDecision;
 use crate::model::cluster::quotations::AgentLog;
 use crate::model::tools::chain::ProgramLog;
 use crate::model::tools::pacemaker::quotations::{
     AgentRun, AgentSubject, ERROR_OUTPUT, LineWeight, LoggedLine, RunEnd,
 };
+use crate::model::{ResourceId, Text};
 use crate::wire::{Argv, Stamp};
 
 const DENIED_MARK: &str = "@hatui-denied\n";
@@ -106,7 +106,11 @@ fn decisions(log: &str, victim: &str) -> Option<Vec<FenceDecision>> {
             meaning(entry)
             && target == victim
         {
-            all.push(FenceDecision { epoch: clock.time_of(entry)?.secs(), reason: public_message(reason) });
+            all.push(FenceDecision {
+                epoch: clock.time_of(entry)?.secs(),
+                reason: public_message(reason),
+                resource: resource_in_fence_reason(reason).map(ResourceId::new),
+            });
         }
     }
     Some(all)

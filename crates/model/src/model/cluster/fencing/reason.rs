@@ -22,6 +22,8 @@ pub struct FenceDecision {
     pub(crate) epoch: u64,
     /// In the scheduler's words.
     pub(crate) reason: Text,
+    /// The resource whose failure is the reason.
+    pub(crate) resource: Option<ResourceId>,
 }
 
 /// Fencings of one node by the cluster, each soon after the one before.
@@ -49,7 +51,7 @@ impl Cluster {
         let [last, before, ..] = times[..] else { return None };
         let over_at = last + (2 * last.since(before)).min(LONGEST_ROUND);
         let (_, decision) = self.fence_decision(self.fencings_of(node).next()?).filter(|_| now < over_at)?;
-        let resource = ResourceId::new(decision.reason.strip_suffix(" failed there")?);
+        let resource = decision.resource.clone()?;
         Some(FencingSeries { count: times.len(), first: *times.last()?, last, resource, over_at })
     }
 
