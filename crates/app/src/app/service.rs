@@ -7,7 +7,6 @@ use crate::model::claim::Verdict;
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding, ClaimWord};
 use crate::model::tools::chain::VolumeChain;
 use crate::model::{Failovers, Item, Role, Takeover};
-use crate::session::client::is_service;
 
 /// With more services than this, the headline counts the resources.
 const FEW_SERVICES: usize = 3;
@@ -34,7 +33,7 @@ impl App {
     }
 
     fn service_of(&self, subject: &Subject) -> Option<&Item> {
-        self.resource_of(subject).map(|(root, _)| root).filter(|root| is_service(root))
+        self.resource_of(subject).map(|(root, _)| root).filter(|root| root.has_clients())
     }
 
     /// The service of the selected row. For a node that is online, one that runs there, or else the first one.

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use super::{App, Pane, Row, Subject};
 use crate::model::claim::Verdict;
 use crate::model::{Cluster, Item, LinkRow, PacemakerStatus, ReplicaSet};
-use crate::session::client::is_service;
 use crate::text::columns;
 use crate::wire::Stamp;
 
@@ -141,7 +140,7 @@ impl App {
 
     /// The number of services among them.
     pub fn known_service_count(&self) -> usize {
-        self.known_resources().unwrap_or_default().iter().filter(|item| is_service(item)).count()
+        self.known_resources().unwrap_or_default().iter().filter(|item| item.has_clients()).count()
     }
 
     fn is_at_rest(&self) -> bool {

@@ -57,7 +57,7 @@ impl Session {
             .status
             .iter()
             .flat_map(|status| &status.resources)
-            .filter(|item| is_service(item) && matches!(item, Item::Group(_)));
+            .filter(|item| item.has_clients() && matches!(item, Item::Group(_)));
         let group = groups.find(|group| group.primitives().any(|member| member.id.as_str() == part));
         group.map_or(part, |group| group.id().as_str())
     }
@@ -83,7 +83,7 @@ impl Session {
     /// `Err`: why there is no such service.
     pub fn wanted_service(&self) -> Result<&Item, String> {
         let resources = self.live().state().status.iter().flat_map(|status| &status.resources);
-        let mut services = resources.filter(|item| is_service(item));
+        let mut services = resources.filter(|item| item.has_clients());
         if let Some(id) = self.client.wanted.as_ref().and_then(|wanted| wanted.service.as_ref()) {
             let has_name = |item: &&Item| {
                 item.id() == id || item.primitives().any(|part| part.id.without_instance() == id.as_str())
@@ -110,7 +110,7 @@ impl Session {
     fn client_of_run(&self, choice: &ClientChoice, situation: Situation<'_>) -> Result<ServiceClient, String> {
         let first = self.wanted_service()?;
         let resources = situation.status().into_iter().flat_map(|status| &status.resources);
-        let others = resources.filter(|item| is_service(item) && item.only_node().is_some());
+        let others = resources.filter(|item| item.has_clients() && item.only_node().is_some());
         let client_of = |service| ServiceClient::new(service, choice.clone(), false, situation);
         let owner = [first].into_iter().chain(others).map(client_of).find(|client| client.asks_service_address);
         Ok(owner.unwrap_or_else(|| client_of(first)))
@@ -192,10 +192,5 @@ impl Session {
 
 /// Whether the client's requests show if this resource serves: it is a part of its service, or has no clients of its own.
 pub(crate) fn is_seen_by(client: &ServiceClient, part: &ResourceId, situation: Situation<'_>) -> bool {
-    situation.find(part).is_some_and(|found| *found.root.id() == client.service || !is_service(found.root))
-}
-
-/// Whether a resource serves users. Fence devices and measurements do not, and DRBD is shown by its copies.
-pub(crate) fn is_service(item: &Item) -> bool {
-    item.has_clients()
+    situation.find(part).is_some_and(|found| *found.root.id() == client.service || !found.root.has_clients())
 }

@@ -22,7 +22,6 @@ use super::{App, Subject};
 use crate::model::claim::Claim;
 use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::{Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, Takeover};
-use crate::session::client::is_service;
 use crate::wire::Stepwise;
 
 /// A service on one node.
@@ -138,14 +137,14 @@ impl App {
     /// The services of the cluster, in the order of the configuration.
     pub fn services(&self) -> impl Iterator<Item = &Item> {
         Stepwise(
-            self.cluster().state().status.iter().flat_map(|status| &status.resources).filter(|item| is_service(item)),
+            self.cluster().state().status.iter().flat_map(|status| &status.resources).filter(|item| item.has_clients()),
         )
     }
 
     /// The services that run on one node, as targets of a failover.
     pub(super) fn movable_services(&self) -> Vec<Subject> {
         let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
-        let movable = resources.enumerate().filter(|(_, item)| is_service(item) && item.only_node().is_some());
+        let movable = resources.enumerate().filter(|(_, item)| item.has_clients() && item.only_node().is_some());
         movable.map(|(at, item)| Subject::Resource(ResourcePath { place: vec![at], id: item.id().clone() })).collect()
     }
 

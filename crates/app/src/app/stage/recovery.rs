@@ -7,7 +7,6 @@ use crate::app::App;
 use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::pages::phases;
 use crate::session::actions::Stage;
-use crate::session::client::is_service;
 use crate::session::ledger::OutageFigure;
 use crate::text::Tone;
 use crate::wire::Stamp;
@@ -103,8 +102,8 @@ impl App {
         let phases = self.phases(outage, &down, now);
         let mut named = if down.is_empty() { self.interrupted(outage, |_| true) } else { down };
         // A DRBD disk is named only if nothing else is affected.
-        if named.iter().any(|item| is_service(item)) {
-            named.retain(|item| is_service(item));
+        if named.iter().any(|item| item.has_clients()) {
+            named.retain(|item| item.has_clients());
         }
         let services = named.into_iter().map(Item::id).collect();
         Some(Recovery {

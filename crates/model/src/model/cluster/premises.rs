@@ -83,9 +83,10 @@ impl Cluster {
 
     fn no_stop_has_failed(&self) -> PremiseState {
         let Some(status) = self.state().status.as_deref() else { return PremiseState::Unknown };
-        let is_blocked = |id: &ResourceId| status.primitives().any(|part| part.id == *id && part.blocked == Some(true));
+        let blocked: BTreeSet<&ResourceId> =
+            status.primitives().filter(|part| part.blocked == Some(true)).map(|part| &part.id).collect();
         let mut stops = status.failures.iter().filter(|failure| failure.task.as_deref() == Some("stop"));
-        match stops.find(|failure| is_blocked(&failure.resource)) {
+        match stops.find(|failure| blocked.contains(&failure.resource)) {
             Some(Failure { resource, node, .. }) => PremiseState::Refuted(Fix::advice(format!(
                 "first repair and clean up {resource}, or {node} is fenced for its failed stop"
             ))),
