@@ -4,7 +4,7 @@ use hatui_base::wire::Argv;
 use hatui_sim::FaultTarget;
 
 use crate::evidence::{inject, until_found};
-use crate::explanation::{TWO_NODES, cluster, pair, pass};
+use crate::explanation::{TWO_NODES, cluster, pair, pass, top};
 use crate::support::key_session::Session;
 
 async fn fix_once_found(session: &mut Session, rules: &[&str]) -> String {
@@ -91,5 +91,25 @@ async fn node_beyond_a_split_is_not_to_be_brought_online() {
         let cluster = session.app.session.live();
         let shown = cluster.render(&cluster.bring_online_first("more nodes"));
         assert!(shown.starts_with(fix), "{shown}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn pacemaker_that_has_given_up_is_started_only_after_the_repair() {
+    for (last_line, needs_repair) in [
+        ("warning: Shutting cluster down because pacemaker-based[9] had fatal failure", true),
+        ("error: Connection to the cluster layer lost", false),
+    ] {
+        let session = &mut pair().await;
+        let at = session.app.session.now().utc().replace(' ', "T");
+        session.own_answer = Box::new(move |_, argv| {
+            let is_asked = argv.arguments().iter().any(|argument| argument == "daemons");
+            is_asked.then(|| format!("{at} ha-node-2 pacemakerd[7]: {last_line}\n"))
+        });
+        inject(session, FaultTarget::Stack(1));
+        pass(session, 60).await;
+        let top = top(session);
+        assert!(top.contains(&last_line[9..]), "{top}");
+        assert_eq!(top.contains("after the repair: "), needs_repair, "{top}");
     }
 }

@@ -1,7 +1,7 @@
 //! The lines of agents and of their programs: the program that reads them on a node, and its output → the model's types.
 
 use hatui_parsers::agent_runs::{self, Run};
-use hatui_parsers::history::meaning::{Meaning, meaning, resource_in_fence_reason};
+use hatui_parsers::history::meaning::{DaemonEnd, Meaning, meaning, resource_in_fence_reason};
 use hatui_parsers::log::{self, Entry};
 
 use super::journal::weight;
@@ -48,8 +48,7 @@ pub fn read_agent_log(output: &[u8], subject: &AgentSubject) -> AgentLog {
             return AgentLog { decisions: decisions(log, node).unwrap_or_default(), ..AgentLog::default() };
         }
         AgentSubject::Daemons => {
-            let runs = end_of_daemons(log).into_iter().collect();
-            return AgentLog { runs, is_denied: log.starts_with(DENIED_MARK), ..AgentLog::default() };
+            return AgentLog { is_denied: log.starts_with(DENIED_MARK), ..end_of_daemons(log).unwrap_or_default() };
         }
     };
     AgentLog {
@@ -89,13 +88,18 @@ fn clock(log: &str) -> Option<QueryClock> {
 }
 
 /// The last lines of Pacemaker can be days old, so each has its own time.
-fn end_of_daemons(log: &str) -> Option<AgentRun> {
+fn end_of_daemons(log: &str) -> Option<AgentLog> {
     let (run, clock) = (agent_runs::of_daemons(log)?, clock(log));
     let dated = |entry: &Entry<'_>| {
         let epoch = clock.as_ref().and_then(|clock| clock.time_of(entry)).map(Stamp::secs);
         Some(LoggedLine { epoch, ..line(entry)? })
     };
-    Some(AgentRun { lines: run.lines.iter().filter_map(dated).collect(), ..agent_run(&run) })
+    let is_fatal = |entry| matches!(meaning(entry), Some(Meaning::DaemonEnded { end: DaemonEnd::Fatal, .. }));
+    Some(AgentLog {
+        runs: vec![AgentRun { lines: run.lines.iter().filter_map(dated).collect(), ..agent_run(&run) }],
+        has_given_up: run.lines.iter().any(is_fatal),
+        ..AgentLog::default()
+    })
 }
 
 fn decisions(log: &str, victim: &str) -> Option<Vec<FenceDecision>> {

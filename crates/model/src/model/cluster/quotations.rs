@@ -17,6 +17,8 @@ pub struct AgentLog {
     pub runs: Vec<AgentRun>,
     pub of_program: Option<ProgramLines>,
     pub decisions: Vec<FenceDecision>,
+    /// Whether Pacemaker has stopped itself after a fatal failure of a daemon.
+    pub has_given_up: bool,
     /// Whether the login may read neither the file nor the journal.
     pub is_denied: bool,
     /// Why the query has ended without an answer.
@@ -69,6 +71,10 @@ impl Cluster {
     /// How Pacemaker has ended on a node, by its own log; `None`: unknown.
     pub(crate) fn end_of_daemons(&self, node: &NodeName) -> Option<&AgentRun> {
         self.failure_details().logs.get(&LogKey::of_daemons(node))?.runs.last()
+    }
+
+    pub(crate) fn has_given_up(&self, node: &NodeName) -> bool {
+        self.failure_details().logs.get(&LogKey::of_daemons(node)).is_some_and(|log| log.has_given_up)
     }
 
     /// What the last run of this kind has written.

@@ -108,11 +108,17 @@ fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Finding, mut erro
             && context.cluster.return_obstacles(error.node, context.now).is_empty()
     };
     if let Some(error) = series.iter().find(|error| problem.rule.is_stack_down() && is_unexplained(error)) {
-        // The start that the fix asks for would fail in the same way.
-        problem.steps.iter_mut().take(1).for_each(|step| *step = step.clone().after_repair_of_node(error.node));
+        repair_before_start(problem, error.node);
     }
     for error in heaviest(series, MOST_QUOTES, |error| error.logged.line().weight) {
         add_quote(problem, &error);
+    }
+}
+
+/// The start that the fix asks for would fail in the same way.
+fn repair_before_start(problem: &mut Finding, node: &NodeName) {
+    if let Some(start) = problem.steps.first_mut() {
+        *start = start.clone().after_repair_of_node(node);
     }
 }
 
@@ -130,9 +136,15 @@ fn about_stopped_stack<'a>(
 /// The last lines of a Pacemaker that has ended without a clean shutdown. After a fencing, they are only what it did last.
 fn quote_last_lines(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     let cluster = context.cluster;
-    for machine in cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()) {
+    let mut machines: Vec<_> =
+        cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()).collect();
+    machines.sort_by_key(|machine| !cluster.has_given_up(machine.name));
+    for machine in machines {
         let lines = cluster.end_of_daemons(machine.name).map_or_default(|run| run.unusual_lines([].iter()));
         for problem in about_stopped_stack(results, machine.name) {
+            if problem.quotes.is_empty() && cluster.has_given_up(machine.name) {
+                repair_before_start(problem, machine.name);
+            }
             for line in &lines {
                 let at = line.epoch.map_or(context.now, |epoch| cluster.by_clock_of(machine.name, epoch));
                 problem.add_quotes(machine.key, at, [line.clone()]);
