@@ -171,8 +171,10 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
         (Severity::Warning, "needs a cluster file system")
     };
     let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
-    let finding = Finding::new(Rule::DrbdTwoPrimaries, name, severity, title)
-        .help(fix!["on the node that should not use it: unmount it, then: ", argv!["drbdadm", "secondary", name]]);
+    let demotion = fix!["on the node that should not use it: unmount it, then: ", argv!["drbdadm", "secondary", name]];
+    // The writes of an unmount reach the other copy only through a connection.
+    let fix = if disconnected { demotion } else { demotion.assuming(Premise::IsNotMountedTwice) };
+    let finding = Finding::new(Rule::DrbdTwoPrimaries, name, severity, title).help(fix);
     Some(raise(context.with_evidence(
         Feed::Drbd,
         finding,
