@@ -385,8 +385,10 @@ fn restricted(context: &RuleContext<'_>, item: &Item, restriction: Restriction) 
     let role = if restriction == Restriction::Stopped { Role::Stopped } else { Role::Unpromoted };
     let state = if role == Role::Stopped { "disabled" } else { "not promoted" };
     let origins = context.cluster.origins(item, restriction).into_iter();
+    let is_blocked = item.primitives().any(|part| is_set(part.blocked));
+    let when = if is_blocked { "once it is no longer blocked: " } else { "" };
     let finding = info(Rule::ResourceDisabled, id, format!("{id} {state} (target-role={role})"))
-        .steps(origins.map(|origin| StartObstacle::Restricted { restriction, origin }.fix()));
+        .steps(origins.map(|origin| fix![when, StartObstacle::Restricted { restriction, origin }.fix()]));
     raise(context.with_status_evidence(finding, format!("target-role {role}")))
 }
 
