@@ -129,6 +129,26 @@ fn healthy_fixtures_give_healthy_verdict() {
 }
 
 #[test]
+fn pacemaker_that_gives_no_status_is_explained_by_its_errors() {
+    let (node, now) = ("ha-node-1", at(10).secs());
+    let document = fixture("pacemaker-2.1.5-namespaces/cib-unreadable/here/crm_mon.xml");
+    let status = [hello(Feed::Pacemaker, node), frame("document", "rc=0 ms=20", Some(&document))].concat();
+    let error = format!(
+        "__REALTIME_TIMESTAMP={now}000000\nSYSLOG_IDENTIFIER=pacemaker-based\nPRIORITY=3\nMESSAGE=cib.xml must be writable\n\n"
+    );
+    let errors = frame("errors", &format!("rc=0 how=journal now={now} zone=+0000"), Some(error.as_bytes()));
+    let machine = [corosync("healthy", node), errors].concat();
+    let mut cluster = cluster(&[(node, vec![(Feed::Pacemaker, status), (Feed::Corosync, machine)])]);
+    let seen = Observed::Contact(hatui_model::model::Contact::Connected);
+    cluster.observe(&Observation { node: NodeKey::new(node), at: at(10), seen });
+    cluster.refresh(at(10));
+
+    let blind = cluster.findings().iter().find(|finding| finding.rule.id() == "blind").unwrap();
+    assert!(blind.fix()[0].starts_with("crm_mon fails on ha-node-1; "), "{blind:?}");
+    assert!(blind.quotes.iter().any(|quote| quote.line.description.contains("must be writable")), "{blind:?}");
+}
+
+#[test]
 fn per_node_view_keeps_a_node_that_has_reported_since_the_last_refresh() {
     let mut cluster = cluster(&[node_feeds("split-2-1", "ha-node-1"), node_feeds("split-2-1", "ha-node-3")]);
     for observation in decode(Feed::Corosync, "ha-node-1", &corosync("split-2-1", "ha-node-1"), 1000).0 {

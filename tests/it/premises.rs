@@ -102,8 +102,9 @@ async fn pacemaker_that_has_given_up_is_started_only_after_the_repair() {
     ] {
         let session = &mut pair().await;
         let at = session.app.session.now().utc().replace(' ', "T");
-        session.own_answer = Box::new(move |_, argv| {
-            let is_asked = argv.arguments().iter().any(|argument| argument == "daemons");
+        session.own_answer = Box::new(move |node, argv| {
+            let is_asked =
+                node.as_str() == "ha-node-2" && argv.arguments().iter().any(|argument| argument == "daemons");
             is_asked.then(|| format!("{at} ha-node-2 pacemakerd[7]: {last_line}\n"))
         });
         inject(session, FaultTarget::Stack(1));
@@ -111,5 +112,10 @@ async fn pacemaker_that_has_given_up_is_started_only_after_the_repair() {
         let top = top(session);
         assert!(top.contains(&last_line[9..]), "{top}");
         assert_eq!(top.contains("after the repair: "), needs_repair, "{top}");
+
+        inject(session, FaultTarget::Stack(0));
+        pass(session, 60).await;
+        let fix = fix_once_found(session, &["cluster-down"]).await;
+        assert!(!fix.contains("after the repair: "), "{fix}");
     }
 }

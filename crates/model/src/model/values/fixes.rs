@@ -149,6 +149,11 @@ impl Fix {
         self.parts.iter().any(|part| matches!(part, FixPart::Own(own) | FixPart::Either { own, .. } if is_wanted(own)))
     }
 
+    /// Whether nothing comes before this way of hatui.
+    pub(crate) fn begins_with(&self, remedy: &Remedy) -> bool {
+        matches!(self.parts.first(), Some(FixPart::Own(own)) if own == remedy)
+    }
+
     pub fn and(mut self, next: impl FixPiece) -> Self {
         let next = next.into_fix();
         self.parts.extend(next.parts);

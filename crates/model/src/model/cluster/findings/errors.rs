@@ -136,13 +136,16 @@ fn about_stopped_stack<'a>(
 /// The last lines of a Pacemaker that has ended without a clean shutdown. After a fencing, they are only what it did last.
 fn quote_last_lines(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     let cluster = context.cluster;
-    let mut machines: Vec<_> =
-        cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()).collect();
-    machines.sort_by_key(|machine| !cluster.has_given_up(machine.name));
-    for machine in machines {
+    let lacks_repair = |node| cluster.has_given_up(node) && cluster.return_obstacles(node, context.now).is_empty();
+    let all_lack_repair = cluster.machines(context.now).all(|machine| lacks_repair(machine.name));
+    for machine in cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()) {
         let lines = cluster.end_of_daemons(machine.name).map_or_default(|run| run.unusual_lines([].iter()));
         for problem in about_stopped_stack(results, machine.name) {
-            if problem.quotes.is_empty() && cluster.has_given_up(machine.name) {
+            // The other nodes need not wait for the repair of one.
+            let would_fail =
+                if problem.subject == Topic::Cluster { all_lack_repair } else { lacks_repair(machine.name) };
+            let is_start = problem.steps.first().is_some_and(|step| step.begins_with(&Remedy::StartCluster));
+            if would_fail && is_start && problem.quotes.is_empty() {
                 repair_before_start(problem, machine.name);
             }
             for line in &lines {
@@ -206,6 +209,10 @@ fn concerns(context: &RuleContext<'_>, problem: &Finding, error: &NodeError<'_>)
     }
     match problem.rule.row().log {
         Some(LoggedBy::Stack) => is_there && logged.is_error && program != "kernel",
+        Some(LoggedBy::Mute) => {
+            let failure = context.cluster.views().get(error.key).and_then(super::feeds::status_failure);
+            failure.is_some() && logged.is_error && program != "kernel"
+        }
         Some(LoggedBy::Corosync) => program == "corosync",
         Some(LoggedBy::Qdevice) => program == "corosync-qdevice",
         Some(LoggedBy::Sbd) => program == "sbd",

@@ -37,6 +37,13 @@ fn lacks_acl_role(view: &View) -> bool {
             .any(|((feed, _), error)| *feed == Feed::Pacemaker && error.value.kind == ConnectionErrorKind::Denied)
 }
 
+/// The error with which `crm_mon` answers on a node that hatui may read.
+pub(super) fn status_failure(view: &View) -> Option<&ConnectionError> {
+    let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
+    let is_own_fault = error.kind == ConnectionErrorKind::Failed && error.obstacle.is_none() && !lacks_acl_role(view);
+    (view.is_connected() && is_own_fault).then_some(error)
+}
+
 /// No node sends a current Pacemaker status.
 pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
@@ -56,6 +63,7 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         };
         let lacks_tools = |view: &View| view.no_status() == Some(ConnectionErrorKind::Missing);
         let views = || context.cluster.views().values();
+        let failure = context.cluster.views().iter().find_map(|(key, view)| Some((key, status_failure(view)?)));
         let help = if views().any(lacks_acl_role) {
             Fix::advice(GIVE_ROLE)
         } else if let Some(fix) = views().find_map(|view| view.access_fix(view.unread_cause()?).if_any()) {
@@ -64,6 +72,8 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             Fix::advice("install Pacemaker with its command line tools, or check that these are the cluster's nodes")
         } else if views().any(|view| view.unreadable.contains_key(&Feed::Pacemaker)) {
             Fix::advice("on a node: crm_mon -1")
+        } else if let Some((key, error)) = failure {
+            Fix::advice(format!("crm_mon fails on {}; {}", context.name_of(key), error.hint))
         } else if views().any(|view| view.is_connected() && view.freshness(context.now) <= Freshness::Late) {
             Fix::advice("a node is connected, but slow: wait, or ask again with --wait 60")
         } else {

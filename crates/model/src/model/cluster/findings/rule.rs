@@ -98,6 +98,8 @@ pub(super) enum RunCause {
 pub(super) enum LoggedBy {
     /// Each error of the cluster stack on its node.
     Stack,
+    /// Each error of a cluster stack that runs, and gives no status.
+    Mute,
     Corosync,
     Qdevice,
     Sbd,

@@ -54,7 +54,7 @@ rules! {
     // rule              id                       needs    delay kind     node  harms    run     log      counts refutes  incident causes    check
     ClusterDown          "cluster-down"           -        0     NoStack  -     -        -       Stack    Always -        Always   -         Own(feeds::no_status);
     WithoutPacemaker     "without-pacemaker"      -        0     NoStack  -     -        -       Stack    -      -        -        -         With(Rule::ClusterDown);
-    Blind                "blind"                  -        case  -        -     -        -       -        Always -        -        -         With(Rule::ClusterDown);
+    Blind                "blind"                  -        case  -        -     -        -       Mute     Always -        -        -         With(Rule::ClusterDown);
     CibDiscarded         "cib-discarded"          Status   0     -        -     -        -       -        -      Services Always   -         Own(discarded_cib::check);
     NotReset             "not-reset"              Status   case  -        -     -        -       -        -      -        -        -         Own(devices::not_reset);
     FenceRefuted         "fence-refuted"          Status   0     Standing -     -        -       -        -      -        -        Fencing   Own(devices::stored);
