@@ -232,7 +232,10 @@ pub enum Cause {
     /// The operation behind a fail count, or behind a blocked resource.
     Failed(Box<Failure>),
     /// It is active on these nodes, and `multiple-active` is `block`.
-    ActiveTwice(Vec<NodeName>),
+    ActiveTwice {
+        nodes: Vec<NodeName>,
+        is_mount: bool,
+    },
     /// A rule on the configuration or on the date bans it.
     Rule {
         /// The constraint.
@@ -366,7 +369,7 @@ impl Cause {
     pub fn is_block(&self) -> bool {
         match self {
             Self::OnFail { policy, .. } => policy == "block",
-            cause => matches!(cause, Self::Blocked | Self::ActiveTwice(_)),
+            cause => matches!(cause, Self::Blocked | Self::ActiveTwice { .. }),
         }
     }
 
@@ -379,7 +382,7 @@ impl Cause {
             Self::Unmanaged
             | Self::Maintenance
             | Self::Blocked
-            | Self::ActiveTwice(_)
+            | Self::ActiveTwice { .. }
             | Self::OnFail { .. }
             | Self::Locked(_)
             | Self::NodeHealth

@@ -90,10 +90,11 @@ impl Reason {
             }
             // Only a refresh repeats a probe.
             Cause::HardFailure(failure) => Fix::refresh_on(id, &failure.node).after_repair(Remedy::Logs(id.clone())),
-            Cause::ActiveTwice(nodes) if nodes.contains(node) => {
+            Cause::ActiveTwice { nodes, is_mount } if nodes.contains(node) => {
                 let others: Vec<_> = nodes.iter().filter(|other| *other != node).map(NodeName::as_str).collect();
                 let others = others.join(" and ");
                 fix![
+                    if *is_mount { fix![Fix::check_double_mount(), "; otherwise, "] } else { Fix::default() },
                     format!("to keep it here, on {others}: "),
                     argv!["crm_resource", "--force-stop", "-r", id],
                     " && ",

@@ -112,7 +112,7 @@ impl WhyContext<'_> {
         let twice = self.situation.status().and_then(|status| status.part_active_twice(&part.id));
         let policy = twice.and_then(|twice| self.situation.cluster.meta()?.value(&twice.id, "multiple-active"));
         if let Some(twice) = twice.filter(|_| policy.is_some_and(|policy| policy == "block")) {
-            return vec![reason(&twice.id, Cause::ActiveTwice(twice.on.clone()))];
+            return vec![reason(&twice.id, Cause::ActiveTwice { nodes: twice.on.clone(), is_mount: twice.is_mount() })];
         }
         // The ticket is a reason of its own, and a cleanup would not help.
         if self.situation.cluster.freeze_of(&part.id).is_some() {

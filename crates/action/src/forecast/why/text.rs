@@ -146,7 +146,9 @@ impl Cause {
             Self::OnFail { failure, policy } => {
                 format!("{id} failed, and on-fail is {policy}: {}", failure.summary_with_reason())
             }
-            Self::ActiveTwice(nodes) => format!("{id} is active on {}, and multiple-active is block", list(nodes)),
+            Self::ActiveTwice { nodes, .. } => {
+                format!("{id} is active on {}, and multiple-active is block", list(nodes))
+            }
             Self::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
             Self::MaintenanceMode => "the cluster is in maintenance mode: it starts and stops nothing".to_owned(),
             Self::Default { name, value } => format!("{id} has {name} {value} from rsc_defaults"),
@@ -275,7 +277,7 @@ impl Cause {
                     _ => "unmanaged",
                 }
             }
-            Self::Blocked | Self::ActiveTwice(_) => "blocked",
+            Self::Blocked | Self::ActiveTwice { .. } => "blocked",
             Self::With { .. }
             | Self::Apart { .. }
             | Self::Follower { .. }

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::model::cluster::reducer::Cluster;
-use crate::model::cluster::tables::TableDifference;
 use crate::model::state::VolumeCopy;
 use crate::model::state::replicas::{ReplicaSet, ReplicaVolume};
 use crate::model::tools::drbd::replication::DiskState;
@@ -62,10 +61,6 @@ impl Cluster {
             Premise::FencingFails(node) => self.fencing_fails(node),
             Premise::PeerGetsFenced => self.peer_gets_fenced(),
             Premise::NoStopHasFailed => self.no_stop_has_failed(),
-            Premise::IsNotMountedTwice => {
-                let decision = self.tables().differences.iter().find_map(TableDifference::double_mount_fix);
-                decision.map_or(PremiseState::Unknown, PremiseState::Refuted)
-            }
             Premise::PlugIsWrong { device, node } => self.plug_is_wrong(device, node),
         }
     }

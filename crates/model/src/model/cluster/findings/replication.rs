@@ -173,8 +173,9 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
     let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
     let demotion = fix!["on the node that should not use it: unmount it, then: ", argv!["drbdadm", "secondary", name]];
     // The writes of an unmount reach the other copy only through a connection.
-    let fix = if disconnected { demotion } else { demotion.assuming(Premise::IsNotMountedTwice) };
-    let finding = Finding::new(Rule::DrbdTwoPrimaries, name, severity, title).help(fix);
+    let steps =
+        if disconnected { vec![demotion] } else { vec![Fix::check_double_mount(), fix!["otherwise, ", demotion]] };
+    let finding = Finding::new(Rule::DrbdTwoPrimaries, name, severity, title).steps(steps);
     Some(raise(context.with_evidence(
         Feed::Drbd,
         finding,

@@ -481,10 +481,12 @@ fn active_twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleO
     let (id, on) = (&instance.id, context.state.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
     let risk = if instance.is_mount() { ", data corruption possible" } else { "" };
+    let otherwise = if instance.is_mount() { "otherwise, " } else { "" };
     let title = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
     let finding = critical(Rule::ResourceTwice, id, title)
         .meaning("A resource that must run only once can destroy data when it runs twice")
-        .help(Fix::advice(format!("to keep it on {keep} (or swap the nodes):")))
+        .steps(instance.is_mount().then(Fix::check_double_mount))
+        .help(Fix::advice(format!("{otherwise}to keep it on {keep} (or swap the nodes):")))
         .steps(others.iter().map(|node| Fix::at_prompt(node, argv!["crm_resource", "--force-stop", "-r", id])))
         .help(fix!["then: ", argv!["crm_resource", "--refresh", "-r", id]]);
     Some(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))))

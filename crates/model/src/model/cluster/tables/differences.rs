@@ -91,16 +91,6 @@ pub fn differences(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> V
     found
 }
 
-impl TableDifference {
-    /// `None`: this is no mount point that two nodes have.
-    pub(in crate::model) fn double_mount_fix(&self) -> Option<Fix> {
-        let advice = "compare the devices with findmnt. If both nodes have mounted one disk, even an unmount writes to it: \
-            power off the node that must not serve, then stop the service and run fsck";
-        matches!(self.kind, DifferenceKind::Stray { thing: HeldThing::MountPoint(_), also_on: Some(_) })
-            .then(|| Fix::advice(advice))
-    }
-}
-
 impl Cluster {
     /// What ends a stray part that `other` has too.
     pub(crate) fn stray_fix(&self, stray: &TableDifference, other: &NodeName) -> Fix {
@@ -108,11 +98,12 @@ impl Cluster {
         let state = self.state();
         let mut parts = state.status.iter().flat_map(|status| status.primitives());
         let is_serving = parts.any(|part| part.id == *id && part.on.contains(other) && part.managed != Some(false));
-        let mut of_node = self.tables().differences.iter().filter(|one| one.node == *node);
-        if let Some(fix) = of_node.find_map(TableDifference::double_mount_fix) {
-            return fix;
-        }
+        let is_mounted_twice = self.tables().differences.iter().any(|one| {
+            one.node == *node
+                && matches!(one.kind, DifferenceKind::Stray { thing: HeldThing::MountPoint(_), also_on: Some(_) })
+        });
         match state.node(node).map(|row| row.state) {
+            _ if is_mounted_twice => Fix::check_double_mount(),
             Some(NodeState::Online | NodeState::Standby) if is_serving => {
                 fix![
                     "stop it where it does not belong: ",

@@ -77,6 +77,14 @@ impl Fix {
         )
     }
 
+    /// It comes before each advice to unmount what two nodes may have mounted.
+    pub fn check_double_mount() -> Self {
+        Fix::advice(
+            "compare the devices with findmnt. If both nodes have mounted one disk, even an unmount writes to it: \
+            power off the node that must not serve, then stop the service and run fsck",
+        )
+    }
+
     pub fn ask_why(resource: &ResourceId) -> Self {
         fix![Self::of(FixPart::BeforeSearch), Remedy::Why(resource.clone())]
     }

@@ -17,8 +17,6 @@ pub(crate) enum Premise {
     PeerGetsFenced,
     /// No failed stop stands, for which its node would be fenced.
     NoStopHasFailed,
-    /// The two connected Primaries have not both mounted their volume.
-    IsNotMountedTwice,
     /// The plug or the address of the device selects a machine other than that of the node.
     PlugIsWrong {
         device: ResourceId,
@@ -37,7 +35,6 @@ impl Premise {
             Self::FencingFails(_) => "if fencing fails, ".to_owned(),
             Self::PeerGetsFenced => "if the cluster fences the peer: ".to_owned(),
             Self::NoStopHasFailed => "if no stop has failed: ".to_owned(),
-            Self::IsNotMountedTwice => "if it is not mounted twice, ".to_owned(),
             Self::PlugIsWrong { .. } => "if it selects another machine, ".to_owned(),
         }
     }
