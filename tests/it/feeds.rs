@@ -132,7 +132,8 @@ fn healthy_fixtures_give_healthy_verdict() {
 fn pacemaker_that_gives_no_status_is_explained_by_its_errors() {
     let (node, now) = ("ha-node-1", at(10).secs());
     let document = fixture("pacemaker-2.1.5-namespaces/cib-unreadable/here/crm_mon.xml");
-    let status = [hello(Feed::Pacemaker, node), frame("document", "rc=0 ms=20", Some(&document))].concat();
+    let refusal = frame("fail", "tool=cibadmin kind=cib rc=102", Some(b"Transport endpoint is not connected"));
+    let status = [hello(Feed::Pacemaker, node), refusal, frame("document", "rc=0 ms=20", Some(&document))].concat();
     let error = format!(
         "__REALTIME_TIMESTAMP={now}000000\nSYSLOG_IDENTIFIER=pacemaker-based\nPRIORITY=3\nMESSAGE=cib.xml must be writable\n\n"
     );
@@ -142,7 +143,10 @@ fn pacemaker_that_gives_no_status_is_explained_by_its_errors() {
     let seen = Observed::Contact(hatui_model::model::Contact::Connected);
     cluster.observe(&Observation { node: NodeKey::new(node), at: at(10), seen });
     cluster.refresh(at(10));
+    cluster.refresh(at(14));
 
+    let titles: Vec<_> = cluster.findings().iter().map(|finding| finding.title.as_str()).collect();
+    assert!(titles.contains(&"ha-node-1: crm_mon failed") && !titles.concat().contains("not running"), "{titles:?}");
     let blind = cluster.findings().iter().find(|finding| finding.rule.id() == "blind").unwrap();
     assert!(blind.fix()[0].starts_with("crm_mon fails on ha-node-1; "), "{blind:?}");
     assert!(blind.quotes.iter().any(|quote| quote.line.description.contains("must be writable")), "{blind:?}");

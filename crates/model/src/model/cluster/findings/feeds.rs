@@ -376,6 +376,8 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
         {
             return None;
         }
+        // It runs without one of its daemons, as the finding about crm_mon says.
+        ConnectionErrorKind::NotRunning if status_failure(view).is_some() && !others => return None,
         ConnectionErrorKind::NotRunning => {
             let what = match (pacemaker, others) {
                 (true, true) => "cluster stack not running",
