@@ -190,6 +190,17 @@ const ROWS: &[Row] = &[
         &["away", "web is disabled: target-role is Stopped"],
     ),
     (
+        "disabled, and blocked before its stop: a start is no way out",
+        |world| {
+            let web = world.web();
+            (web.target, web.blocked) = (Some(Role::Stopped), Some(true));
+            world.forbid("web", "ha-node-2");
+        },
+        "web",
+        "ha-node-2",
+        &["away", "web is blocked until a cleanup"],
+    ),
+    (
         "colocation with what is promoted elsewhere",
         |world| {
             world.colocate("web", "db-clone", Some(Role::Promoted), Score::Infinity);

@@ -25,12 +25,17 @@ impl WhyContext<'_> {
             (!parts.is_empty() && parts.iter().all(|part| part.orphaned == Some(true)))
                 .then(|| reason(id, Cause::Orphaned)),
         );
-        found.extend(self.disabled(root, id, parts));
+        // Until its cleanup, a blocked resource follows no target role.
+        let blocked = parts.iter().find(|part| part.blocked == Some(true));
+        let blocks = blocked.map(|part| self.blocked(root, part));
+        if blocks.as_ref().is_none_or(Vec::is_empty) {
+            found.extend(self.disabled(root, id, parts));
+        }
         found.extend(self.zero_limit(root, &["clone-node-max"]));
         if let Some(on_fail) = self.on_fail(root, id).or_else(|| self.reconnect_wait(root, id)) {
             found.push(on_fail);
-        } else if let Some(blocked) = parts.iter().find(|part| part.blocked == Some(true)) {
-            found.extend(self.blocked(root, blocked));
+        } else if let Some(blocks) = blocks {
+            found.extend(blocks);
         } else if parts.iter().any(|part| part.managed == Some(false)) {
             found.push(self.unmanaged(id));
         } else if matches!(root, Item::Group(group) if group.managed == Some(false)) && self.is_nowhere(id) {
