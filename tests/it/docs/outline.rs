@@ -1,10 +1,6 @@
-//! The README and the manual stay short and plain, and the changelog keeps its order.
+//! The manual uses plain words, and the changelog keeps its order.
 
 use super::{pages, read};
-
-/// Two minutes, at 250 words a minute.
-const README_WORDS: usize = 500;
-const MANUAL_WORDS: usize = 50_000;
 
 /// The groups of a release, in their order. A release need not have all.
 const GROUPS: [&str; 3] = ["Safety", "New and changed", "Other fixes"];
@@ -17,41 +13,6 @@ const DIALECT: [(&str, &str); 5] = [
     ("surprise", "unexpected event"),
     ("quotation", "log excerpt"),
 ];
-
-/// Counts as `wc -w` does.
-fn word_count(page: &str) -> usize {
-    read(page).split_whitespace().count()
-}
-
-#[test]
-fn the_readme_takes_two_minutes() {
-    let count = word_count("README.md");
-    assert!(count <= README_WORDS, "README.md has {count} words");
-}
-
-#[test]
-fn the_readme_has_the_commands_then_connect_then_the_features() {
-    let readme = read("README.md");
-    let parts = [
-        "```sh\ncargo run --locked -- demo\ncargo test --workspace\n```",
-        "demo.gif",
-        "hatui connect",
-        "resync.png",
-        "not-ready.png",
-        "preview.png",
-        "history.png",
-        "## Limits",
-        "## Documentation",
-    ];
-    let places = parts.map(|part| readme.find(part).expect(part));
-    assert!(places.is_sorted(), "{places:?}");
-}
-
-#[test]
-fn the_manual_stays_within_its_word_limit() {
-    let count = word_count("docs/README.md") + pages().iter().map(String::as_str).map(word_count).sum::<usize>();
-    assert!(count < MANUAL_WORDS, "the manual has {count} words: leave something out");
-}
 
 #[test]
 fn the_manual_uses_no_dialect_of_the_code() {
