@@ -27,7 +27,7 @@ pub(super) struct Ring {
     /// The name of this node in the node list.
     pub(super) name: String,
     /// The first address of each node, by name.
-    nodes: BTreeMap<String, String>,
+    nodes: BTreeMap<String, IpAddr>,
     has_device: bool,
     pub(super) has_two_nodes: bool,
     /// `wait_for_all`: the first quorum needs all votes.
@@ -80,6 +80,22 @@ impl SimMachine {
         }
     }
 
+    /// The values of a key in all sections of `corosync.conf`.
+    pub(super) fn corosync_settings(&self, key: &str) -> Vec<&str> {
+        let settings = self.text(COROSYNC).lines().filter_map(|line| line.split_once(':'));
+        settings.filter(|(name, _)| name.trim() == key).map(|(_, value)| value.trim()).collect()
+    }
+
+    /// The key that Corosync would read now.
+    pub(super) fn corosync_key(&self) -> Option<Vec<u8>> {
+        let path = match (self.corosync_settings("keyfile").pop(), self.corosync_settings("key").pop()) {
+            (Some(path), _) => path,
+            (None, Some(key)) => return Some(key.into()),
+            (None, None) => "/etc/corosync/authkey",
+        };
+        self.files.get(path).map(|file| file.content.clone())
+    }
+
     /// Starts Corosync, unless its configuration is wrong.
     fn start_corosync(&mut self, now: Stamp) -> Result<(), String> {
         let text = self.text(COROSYNC).to_owned();
@@ -88,10 +104,19 @@ impl SimMachine {
             address == self.address || address.is_loopback() || self.more_addresses.contains(&address)
         };
         let nodes: Vec<&ConfigSection> = file.all("nodelist").flat_map(|list| list.all("node")).collect();
-        let node = nodes.iter().find(|node| node.get("ring0_addr").parse().is_ok_and(is_own));
+        let address_of = |node: &ConfigSection| {
+            let name = node.get("ring0_addr");
+            name.parse::<IpAddr>().ok().or_else(|| self.resolve(name).first()?.parse().ok())
+        };
+        let mut addresses = BTreeMap::new();
+        for node in &nodes {
+            let address = address_of(node).ok_or("failed to parse node address")?;
+            addresses.insert(node.find("name").unwrap_or(node.get("nodeid")).to_owned(), address);
+        }
+        let node = nodes.iter().find(|node| address_of(node).is_some_and(is_own));
         let node = node.ok_or("No valid name found for local host")?;
         let totem = file.all("totem").next().ok_or("No totem section")?;
-        let key = self.files.get("/etc/corosync/authkey").map_or_default(|file| file.content.clone());
+        let key = self.corosync_key().unwrap_or_default();
         let is_encrypted = !matches!(totem.get("crypto_cipher"), "" | "none");
         if is_encrypted && key.len() < 128 {
             return Err(
@@ -111,12 +136,7 @@ impl SimMachine {
             since: now,
             number: node.get("nodeid").parse().map_err(|_| "nodeid is required")?,
             name: node.find("name").unwrap_or(&self.name).to_owned(),
-            nodes: nodes
-                .iter()
-                .map(|node| {
-                    (node.find("name").unwrap_or(node.get("nodeid")).to_owned(), node.get("ring0_addr").to_owned())
-                })
-                .collect(),
+            nodes: addresses,
             has_device: quorum.all("device").next().is_some(),
             has_two_nodes: quorum.get("two_node") == "1",
             is_waiting: quorum.find("wait_for_all").unwrap_or(quorum.get("two_node")) == "1",
@@ -383,7 +403,7 @@ impl SimulatedMachines {
         CommandOutput::failed(105, "Call cib_query failed (-6): No such device or address\n")
     }
 
-    /// `corosync-cfgtool -R`: all members read their configuration again.
+    /// `corosync-cfgtool -R`: all members read their configuration and their key again.
     pub(super) fn reload(&mut self, at: usize) -> CommandOutput {
         let members = self.members(at);
         for at in &members {
@@ -393,9 +413,10 @@ impl SimulatedMachines {
             // Other settings are ignored, as is a file in which a link has another address.
             let new =
                 new.filter(|new| new.nodes.iter().all(|(name, own)| old.nodes.get(name).is_none_or(|was| was == own)));
-            let Ring { nodes, has_two_nodes, token, values, .. } = new.unwrap_or_else(|| old.clone());
+            let Ring { nodes, has_two_nodes, token, values, key, .. } = new.unwrap_or_else(|| old.clone());
+            let token_of_timers = old.token;
             machine.ring =
-                Some(Ring { nodes, has_two_nodes, token, values, token_of_timers: old.token, forced: None, ..old });
+                Some(Ring { nodes, has_two_nodes, token, values, key, token_of_timers, forced: None, ..old });
         }
         if members.is_empty() {
             CommandOutput::failed(1, "Could not initialize corosync configuration API error 2\n")

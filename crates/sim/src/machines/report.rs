@@ -70,7 +70,8 @@ impl SimulatedMachines {
         for (address, prefix) in self.service_addresses(at) {
             report.line(&format!("address device=eth0 mac=52:54:00:00:00:{at:02x} net={address}/{prefix}"));
         }
-        for name in list(1) {
+        let ring_names = machine.corosync_settings("ring0_addr");
+        for name in list(1).chain(ring_names.into_iter().filter(|name| name.parse::<core::net::IpAddr>().is_err())) {
             report.line(&format!("name of={name} is={}", machine.resolve(name).join(",")));
         }
         for address in list(2).filter(|address| self.is_address_taken(at, address)) {
@@ -292,6 +293,9 @@ impl SimulatedMachines {
             let values = self.machines[at].ring.iter().flat_map(super::cluster::Ring::values_in_force);
             let lines: Vec<_> = values.map(|(key, value)| format!("{key} (str) = {value}")).collect();
             report.payload("corosync-values", lines.join("\n").as_bytes());
+        }
+        if let Some(key) = self.machines[at].corosync_key() {
+            report.line(&format!("corosync-key sum={}", sum(&key)));
         }
         if let Some(cib) = &self.machines[at].cib {
             report.line(&format!("revision admin_epoch={}", super::cluster::admin_epoch(cib)));

@@ -1,5 +1,6 @@
 //! The commands that steps run on a machine, as root.
 
+use super::machine::sum;
 use super::{CommandOutput, SimulatedMachines, packages};
 use crate::{PluggedMachine, PowerAction};
 
@@ -128,6 +129,10 @@ impl SimulatedMachines {
             "set_cib_aside" if !self.machines[at].runs("pacemaker.service") => {
                 self.machines[at].cib = None;
                 CommandOutput::ok("", 1)
+            }
+            "has_corosync_key" => {
+                let is_same = self.machines[at].corosync_key().is_some_and(|key| sum(&key).as_bytes() == input);
+                CommandOutput::failed(if is_same { 0 } else { 76 }, "")
             }
             "lift_bans" => self.lift_bans(at, args.get(2..).unwrap_or_default()),
             "is_monitored_well" | "is_probed_as_stopped" => CommandOutput::ok("", 1),
