@@ -78,6 +78,20 @@ pub struct RunningStep<'a> {
     pub line: &'a [u8],
 }
 
+/// A step that has ended.
+#[derive(Debug, Clone)]
+pub struct EndedStep {
+    pub step: Step,
+    pub exit: Exit,
+}
+
+impl EndedStep {
+    /// Whether it has succeeded, or its result is lost.
+    pub(crate) fn may_have_effect(&self) -> bool {
+        !matches!(self.exit, Exit::Code(1..) | Exit::NotStarted(_))
+    }
+}
+
 /// A plan that is carried out.
 pub struct Apply {
     /// The names of the nodes.
@@ -147,6 +161,7 @@ struct Attempt {
     boot_ids: Vec<String>,
     /// Its result.
     result: String,
+    exit: Exit,
     succeeded: bool,
 }
 
@@ -317,7 +332,8 @@ impl Apply {
         if is_known && !exit.success() {
             running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.description, firewall_hint(&step.job)));
         }
-        self.tries.push(Attempt { step, boot_ids: running.boot_ids.clone(), result, succeeded: exit.success() });
+        let boot_ids = running.boot_ids.clone();
+        self.tries.push(Attempt { step, boot_ids, result, exit: exit.clone(), succeeded: exit.success() });
         let exit = match (is_known, exit.success()) {
             (true, true) => Exit::Code(0),
             (true, false) => Exit::Code(1),
@@ -392,6 +408,11 @@ impl Apply {
     /// The result; `None`: the run has not ended.
     pub fn outcome(&self) -> Option<&ApplyOutcome> {
         if let ApplyState::Over(outcome) = &self.state { Some(outcome) } else { None }
+    }
+
+    /// The steps that have ended, in that order.
+    pub fn ended_steps(&self) -> Vec<EndedStep> {
+        self.tries.iter().map(|attempt| EndedStep { step: attempt.step.clone(), exit: attempt.exit.clone() }).collect()
     }
 
     /// Whether the step with this description has been started.

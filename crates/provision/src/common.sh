@@ -68,3 +68,17 @@ disks() {
   done
   echo end
 }
+
+# corosync_settings PATTERN: the values of the keys of corosync.conf that match.
+corosync_settings() { sed -nE "s/^\s*$1\s*:\s*(.*\S)\s*$/\1/p" /etc/corosync/corosync.conf; }
+
+# The checksum of the key that Corosync would read now: from the file that corosync.conf names, from corosync.conf, or from authkey.
+corosync_key_sum() {
+  local file key sum
+  file=$(corosync_settings keyfile | tail -n 1) key=$(corosync_settings key | tail -n 1)
+  if [ -z "$file" ] && [ -n "$key" ]; then
+    sum=$(printf %s "$key" | sha256sum)
+  else
+    sum=$(timeout -k 1 10 sha256sum <"${file:-/etc/corosync/authkey}")
+  fi && printf %s "${sum%% *}"
+}

@@ -167,7 +167,7 @@ pub struct Machine {
     pub packages_broken: bool,
     /// The addresses of its network cards.
     pub addresses: Vec<Address>,
-    /// What the names of the nodes resolve to.
+    /// What the names of the nodes, and those of Corosync's links, resolve to.
     pub names: BTreeMap<String, Vec<IpAddr>>,
     /// Its disks, partitions and LVM volumes.
     pub disks: Vec<Disk>,
@@ -181,6 +181,8 @@ pub struct Machine {
     pub members: Vec<u32>,
     /// The values with which Corosync runs, by their keys; empty: unknown.
     pub corosync_values: BTreeMap<String, String>,
+    /// The SHA-256 sum of the key that Corosync would read now; `None`: unknown.
+    pub corosync_key: Option<String>,
     /// Whether the partition has quorum.
     pub quorate: bool,
     /// Whether a qdevice gives its vote to this node.

@@ -521,6 +521,14 @@ corosync() {
   ask corosync-cmapctl totem. nodelist. quorum. logging. runtime.config.totem.
   [ $code != 0 ] || tell "$(grep -v '^totem\.key ' <<<"$said")" corosync-values
 }
+# What a reload of Corosync reads beside its file: the key, and the addresses of the names.
+reloaded() {
+  local name sum
+  ! sum=$(corosync_key_sum) || say corosync-key sum="$sum"
+  for name in $(corosync_settings 'ring[0-9]+_addr' | sort -u); do
+    [[ $name =~ ^[0-9.]+$ || ! $name =~ ^[[:alnum:]][[:alnum:]._-]*$ ]] || resolve "$name"
+  done
+}
 pacemaker() {
   local line name node= online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
@@ -600,7 +608,7 @@ begin() { exec {output}< <(exec 2>/dev/null; "$@"); outputs+=("/dev/fd/$output")
 system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
-for name in storage units packages files pacemaker corosync clock addresses modules parts selinux firewall bmc busy; do begin $name; done
+for name in storage units packages files pacemaker corosync reloaded clock addresses modules parts selinux firewall bmc busy; do begin $name; done
 for name in "${probed[@]}"; do
   case $name in
     local=* | volume=*) begin directory "${name%%=*}" "${name#*=}" ;;

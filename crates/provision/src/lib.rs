@@ -79,7 +79,7 @@ use hatui_model::{model, observe};
 
 pub use adopt::adoption_obstacle;
 pub use adopt::{describe_cluster, describe_cluster_hiding};
-pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn};
+pub use apply::{Apply, ApplyOrder, ApplyOutcome, EndedStep, PlanFn};
 use draft::PackagesDraft;
 use draft::{CorosyncDraft, FenceDraft, SbdDraft};
 pub use drbd_ways::DrbdWay;

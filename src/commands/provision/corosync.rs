@@ -9,7 +9,7 @@ use super::apply::{ChangeOutcome, ConfirmOption, review_and_run};
 use super::repair::{self, EndedRepair, ReadNodes};
 use crate::cli::repair::{ConsensusArg, MachineDemo, TokenArgs};
 use crate::commands::{Context, print, send};
-use crate::provision::repair::{Consensus, Repair, TokenChange, TokenSettings};
+use crate::provision::repair::{Consensus, Repair, TokenChange, TokenRestore};
 use crate::provision::{ProvisionSession, Request, SessionGoal, Task};
 use crate::report::corosync::corosync_lines;
 use crate::runtime::provision::Purpose;
@@ -42,17 +42,18 @@ pub(in crate::commands) async fn set_token(context: &Context, args: &TokenArgs) 
             print(&format!("undo: {call}\n"))?;
         }
     } else if ended.session.apply().outcome().is_some()
-        && let Some(before) = TokenSettings::in_force(ended.session.facts())
+        && let Some(Repair::RestoreToken(written)) =
+            Repair::Token(change).after_failure(ended.session.facts(), &ended.session.apply().ended_steps())
     {
-        restore(context, &ended, before).await;
+        restore(context, &ended, written).await;
     }
     ended.close().await
 }
 
 /// Undoes a change that has ended halfway, and names the nodes on which that has failed.
-async fn restore(context: &Context, ended: &EndedRepair, before: TokenSettings) {
+async fn restore(context: &Context, ended: &EndedRepair, written: TokenRestore) {
     let provisioning = &ended.provisioning;
-    let planner = provisioning.planner(request(Repair::RestoreToken(before)));
+    let planner = provisioning.planner(request(Repair::RestoreToken(written.clone())));
     let facts = provisioning.read_when_idle().await;
     let mut session = ProvisionSession::new(Arc::clone(&provisioning.spec), planner, SessionGoal::Repair, facts);
     if let Err(error) = review_and_run(context, provisioning, &mut session, ConfirmOption::Yes(true)).await {
@@ -60,10 +61,10 @@ async fn restore(context: &Context, ended: &EndedRepair, before: TokenSettings) 
     }
 
     let facts = provisioning.connections.read().await;
-    let nodes = provisioning.spec.names().into_iter().zip(&facts.nodes);
-    let left: Vec<String> = nodes.filter(|(_, node)| !before.is_on(node)).map(|(name, _)| name).collect();
+    let left: Vec<&str> =
+        written.unrestored(&facts).into_iter().map(|index| provisioning.spec.nodes[index].name.as_str()).collect();
     print_notice(&if left.is_empty() {
-        "all nodes have the old token, in their files and in force".to_owned()
+        "nothing is left of this change, in the files or in force".to_owned()
     } else {
         let fix = "when all nodes are online, set the old or the new token; hatui corosync show compares the nodes";
         format!("not restored, or not readable: {}\n  fix: {fix}", left.join(", "))

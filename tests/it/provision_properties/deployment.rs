@@ -6,8 +6,8 @@ use std::time::Duration;
 use hatui_base::wire::{Argv, Exit, sha256_hex};
 use hatui_provision::spec::{Node, Spec};
 use hatui_provision::{
-    Check, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Request, Step,
-    destroy, facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
+    Check, EndedStep, Erasure, Facts, Host, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe,
+    Request, Step, destroy, facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui_sim::machines::{HOST, SimulatedMachines, StepFault};
 use hatui_ui::report::provision::provision_text;
@@ -68,6 +68,7 @@ pub(crate) struct Deployment {
     /// The machine of the step before which hatui was killed.
     next_place: Option<String>,
     rounds: Vec<Round>,
+    pub ended_steps: Vec<EndedStep>,
 }
 
 /// One round of a run: its facts, its plan, and the steps that ran.
@@ -92,6 +93,7 @@ impl Deployment {
             had_fault: false,
             next_place: None,
             rounds: Vec::new(),
+            ended_steps: Vec::new(),
         }
     }
 
@@ -180,6 +182,7 @@ impl Deployment {
                 None => {}
             }
             let (exit, output) = self.run(step);
+            self.ended_steps.push(EndedStep { step: step.clone(), exit: exit.clone() });
             if let Some(round) = self.rounds.last_mut() {
                 round.steps += 1;
                 let _ = writeln!(round.ran, "  {}: {exit}: {}", step.description, output.trim_end());

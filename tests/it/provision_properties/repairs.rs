@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui_base::wire::Argv;
-use hatui_provision::repair::{DiskReplacement, Repair, TokenChange, TokenSettings, describe_for_repair};
+use hatui_provision::repair::{DiskReplacement, Repair, TokenChange, describe_for_repair};
 use hatui_provision::spec::Spec;
 use hatui_provision::{Erasure, Machine};
 use hatui_sim::machines::{HandMade, SimulatedMachines, StepFault};
@@ -14,6 +14,8 @@ use proptest::sample::select;
 use super::completion::{Site, machines, read, run};
 use super::deployment::{Deployment, End, Interruption, Task};
 use super::{START, cases, interruption, provision_fixtures, repair};
+
+mod others;
 
 const COROSYNC: &str = "/etc/corosync/corosync.conf";
 const SIZE: u64 = 4 << 30;
@@ -52,8 +54,12 @@ fn files(world: &mut SimulatedMachines) -> [String; 2] {
 
 fn edit(world: &mut SimulatedMachines, node: usize, old: &str, new: &str) {
     let text = files(world)[node].replace(old, new);
-    let write = Argv::new("hatui-step").args(["by hand", "write", "644", COROSYNC]);
-    world.run(HandMade::NODES[node], &write, text.as_bytes());
+    write(world, node, COROSYNC, text.as_bytes());
+}
+
+fn write(world: &mut SimulatedMachines, node: usize, path: &str, content: &[u8]) {
+    let command = Argv::new("hatui-step").args(["by hand", "write", "644", path]);
+    world.run(HandMade::NODES[node], &command, content);
     world.forget_written_files();
 }
 
@@ -109,16 +115,19 @@ fn token_is_refused_where_a_reload_could_harm() {
 #[test]
 fn restore_leaves_out_a_dead_node_and_reloads_no_member_that_it_cannot_read() {
     let mut deployment = deploy(with_totem(""), Repair::Token(token(5000)), 0);
-    let before = TokenSettings::in_force(&deployment.read()).unwrap();
+    let before = deployment.read();
     assert_eq!(deployment.apply(None), End::Done);
-    deployment.task = Task::Repair(Repair::RestoreToken(before));
+    let restore = Repair::Token(token(5000)).after_failure(&before, &deployment.ended_steps).unwrap();
+    deployment.task = Task::Repair(restore.clone());
 
     deployment.world.fail_reads(SECOND, Some(hatui_sim::machines::ReadFault::Truncated));
     assert!(matches!(deployment.apply(None), End::Refused(_)));
     deployment.world.cut_power(SECOND);
     assert_eq!(deployment.apply(None), End::Done);
     let facts = deployment.read();
-    assert!(before.is_on(&facts.nodes[0]) && !before.is_on(&facts.nodes[1]));
+    let Repair::RestoreToken(restore) = restore else { panic!("{restore:?}") };
+    assert_eq!(restore.unrestored(&facts), [1]);
+    assert_eq!(facts.nodes[0].read().unwrap().corosync_report(), before.nodes[0].read().unwrap().corosync_report());
 }
 
 /// What has happened to the node with the new disk.
@@ -241,15 +250,16 @@ proptest! {
     #[test]
     fn interrupted_token_is_finished_or_restored((at, fault) in interruption(), order: u64, goes_on: bool) {
         let mut deployment = deploy(with_totem("  config_version: 7"), Repair::Token(token(5000)), order);
-        let (before, texts) = (TokenSettings::in_force(&deployment.read()).unwrap(), files(&mut deployment.world));
+        let (before, texts) = (deployment.read(), files(&mut deployment.world));
         let fault = if matches!(fault, Interruption::Fault(StepFault::FullDisk)) { Interruption::Fault(StepFault::Fails) } else { fault };
         deployment.apply(Some((at % 8, fault)));
         repair(&mut deployment, fault);
         deployment.world.advance(Duration::from_mins(2));
-        if !goes_on {
-            deployment.task = Task::Repair(Repair::RestoreToken(before));
-        }
-        let end = deployment.apply(None);
+        let next = if goes_on { Some(Repair::Token(token(5000))) } else { Repair::Token(token(5000)).after_failure(&before, &deployment.ended_steps) };
+        let end = next.map_or(End::Done, |repair| {
+            deployment.task = Task::Repair(repair);
+            deployment.apply(None)
+        });
         prop_assert_eq!(&end, &End::Done, "{}", deployment.history(&end));
 
         let after = files(&mut deployment.world);

@@ -408,6 +408,7 @@ impl Machine {
                 self.corosync_values =
                     payload(frame).iter().flat_map(|text| text.lines()).filter_map(corosync_value).collect();
             }
+            "corosync-key" => self.corosync_key = Some(text(frame, "sum")),
             "carried" => self.carried.extend(carried_file(frame).map(|file| (line(frame), file))),
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),

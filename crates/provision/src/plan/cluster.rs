@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use super::reload::{ReloadScope, reload, reload_timers};
 use super::{Planner, cib, corosync_conf, fencing, qdevice, restart, sbd};
 use crate::inventory::COROSYNC_CONF;
 use crate::inventory::is_default_cluster;
@@ -57,6 +58,11 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     let (spec, facts) = (planner.spec, planner.facts);
     let with_other_key =
         if spec.corosync.udpu { Vec::new() } else { planner.share(AUTHKEY, 0o400, &facts.fresh.authkey) };
+    if !with_other_key.is_empty() {
+        for index in spec.node_indexes() {
+            planner.machines.write_file(index, AUTHKEY, None);
+        }
+    }
     configure(planner, &corosync_conf::text(planner));
     let mut started = Vec::new();
     for index in spec.node_indexes() {
@@ -144,14 +150,12 @@ fn configure(planner: &mut Planner<'_>, text: &str) {
     planner.barrier();
     let largest = spec.node_indexes().rev().max_by_key(|index| planner.machines[*index].members.len());
     if let Some(index) = largest.filter(|index| !marked.is_empty() && !planner.machines[*index].members.is_empty()) {
-        let (place, reload) = (MachineId::Node(index), Job::run("corosync-cfgtool", &["-R"]));
-        planner.step(place, "reload the Corosync configuration", reload.clone(), 1);
-        if may_have_new_token {
-            // Through 3.1.10, a reload derives knet's timers from the token that was in force before it.
-            planner.step(place, "reload it again, so that knet's timers follow the token", reload, 1);
+        if reload(planner, index, ReloadScope::WholeFile) && may_have_new_token {
+            reload_timers(planner, index);
             let check =
                 Argv::new("sh").args(["-c", HAS_TIMERS, "timers", &spec.token_in_force().as_millis().to_string()]);
-            planner.step(place, "check the timers in force", Job::Await(Duration::from_secs(20), check), 1);
+            let job = Job::Await(Duration::from_secs(20), check);
+            planner.step(MachineId::Node(index), "check the timers in force", job, 1);
         }
         planner.barrier();
     }

@@ -3,29 +3,37 @@
 //! They need no cluster file, and leave no marker: files, values in force and metadata show how far a run has come.
 
 mod disk;
-mod in_force;
 mod node;
 mod token;
 
+pub use super::in_force::CorosyncReport;
 pub use disk::DiskReplacement;
-pub use in_force::{CorosyncReport, TokenSettings};
 pub use node::NodeRebuild;
-pub use token::{Consensus, TokenChange};
+pub use token::{Consensus, TokenChange, TokenRestore};
 
 use super::{Level, Planner, checks};
 use crate::completion::describe_for_completion;
 use crate::draft::Draft;
 use crate::inventory::{Gap, UnknownFact};
 use crate::model::tools::run_mark::RUN_MARK;
-use crate::{Facts, adoption_obstacle};
+use crate::{EndedStep, Facts, adoption_obstacle};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Repair {
     Token(TokenChange),
-    /// After a failed change: what the nodes had before it.
-    RestoreToken(TokenSettings),
+    RestoreToken(TokenRestore),
     Disk(DiskReplacement),
     Node(NodeRebuild),
+}
+
+impl Repair {
+    /// What has to follow a run that has not reached its end; `None`: nothing. `facts`: those of its confirmed plan.
+    pub fn after_failure(&self, facts: &Facts, steps: &[EndedStep]) -> Option<Self> {
+        match self {
+            Self::Token(change) => TokenRestore::after(change, facts, steps).map(Self::RestoreToken),
+            Self::RestoreToken(_) | Self::Disk(_) | Self::Node(_) => None,
+        }
+    }
 }
 
 /// The name and the nodes of a running cluster. A repair reads all else from the facts.
@@ -36,7 +44,7 @@ pub fn describe_for_repair(facts: &Facts) -> Draft {
 pub(super) fn steps(planner: &mut Planner<'_>, repair: &Repair) {
     match repair {
         Repair::Token(change) => token::change(planner, change),
-        Repair::RestoreToken(settings) => token::restore(planner, settings),
+        Repair::RestoreToken(restore) => token::restore(planner, restore),
         Repair::Node(rebuild) => node::rebuild(planner, rebuild),
         Repair::Disk(replacement) => disk::replace(planner, replacement),
     }

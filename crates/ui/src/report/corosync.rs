@@ -2,10 +2,10 @@
 
 use super::provision::put;
 use crate::model::units::joined;
-use crate::provision::{Facts, Probe};
+use crate::provision::{Check, Facts, Probe};
 use crate::text::{Line, Tone};
 
-/// Each distinct file once, and then the state of each node.
+/// Each distinct file once, then the state of each node, and what a reload would read differently on the nodes.
 pub fn corosync_lines(names: &[String], facts: &Facts) -> Vec<Line> {
     let reports: Vec<_> = facts.nodes.iter().map(|node| node.read()?.corosync_report()).collect();
     let texts: Vec<Option<&str>> = reports.iter().map(|report| Some(report.as_ref()?.text.as_str())).collect();
@@ -29,6 +29,9 @@ pub fn corosync_lines(names: &[String], facts: &Facts) -> Vec<Line> {
         if let Some(keys) = report.as_ref().map(|report| &report.differing_keys).filter(|keys| !keys.is_empty()) {
             put(&mut lines, Tone::Warn, &format!("# {name}: not in force as in the file: {}", keys.join(", ")));
         }
+    }
+    for Check { node, what, .. } in facts.corosync_differences(names) {
+        put(&mut lines, Tone::Warn, &format!("# {}: {what}", node.unwrap_or_default()));
     }
     lines
 }

@@ -134,6 +134,14 @@ impl CorosyncConf {
         self.options.contains_key("version") && !(is_knet && has_cipher)
     }
 
+    /// Whether Corosync reads a key. `crypto_cipher` and `crypto_hash` override `secauth`.
+    pub fn uses_key(&self) -> bool {
+        ["crypto_cipher", "crypto_hash"].into_iter().any(|key| match self.option(key) {
+            "" => self.option("secauth") == "on",
+            value => value != "none",
+        })
+    }
+
     /// What the file says about quorum.
     pub fn votes(&self) -> StoredVotes {
         let tie = if self.is_on("auto_tie_breaker") {

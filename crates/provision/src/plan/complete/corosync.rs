@@ -15,6 +15,7 @@ use crate::observe::setup::with_agent;
 use crate::plan::cluster::{self, AUTHKEY, JOIN_TIMEOUT};
 use crate::plan::downtime::DowntimeCause;
 use crate::plan::files::marker_path;
+use crate::plan::reload::{ReloadScope, reload};
 use crate::plan::{Level, cib, qdevice, restart};
 use crate::wire::Argv;
 use crate::{Input, Job, Machine, MachineId};
@@ -22,6 +23,9 @@ use crate::{Input, Job, Machine, MachineId};
 /// The marker from the stop of the daemons until they run with the new transport. A third vote has its own.
 const TRANSPORT: &str = "transport";
 const RELOAD: &str = "corosync-reload";
+
+/// What a completion puts in force by a reload.
+const QUORUM_KEYS: [&str; 3] = ["quorum.two_node", "quorum.wait_for_all", "quorum.expected_votes"];
 
 /// Corosync's own check of its file.
 const CHECK: [&str; 2] = ["corosync", "-t"];
@@ -158,18 +162,13 @@ impl Completer<'_, '_> {
                     self.planner.amend(index, COROSYNC_CONF, &text, "set two_node", &CHECK);
                 }
             }
-            let undo = "in each corosync.conf: two_node: 0; then on one node: corosync-cfgtool -R";
+            let undo = "in each corosync.conf: two_node: 0; if `hatui corosync show` names no difference between the nodes, on one of them: corosync-cfgtool -R";
             self.record(Part::Quorum, "set two_node: 1", undo);
         }
         // The owner may have written `two_node` without a reload.
         if is_pair {
-            self.planner.barrier();
-            self.planner.step(
-                MachineId::Node(0),
-                "reload the Corosync configuration",
-                Job::run("corosync-cfgtool", &["-R"]),
-                1,
-            );
+            let scope = if self.has_restarted { ReloadScope::WholeFile } else { ReloadScope::Keys(&QUORUM_KEYS) };
+            reload(self.planner, 0, scope);
             self.await_status("wait until two_node is in force", "^Flags:.*2Node");
         }
         self.clear(RELOAD);

@@ -1,4 +1,4 @@
-# The commands of `hatui node rebuild`, for step.sh.
+# The commands of a reload of Corosync and of `hatui node rebuild`, for step.sh.
 # shellcheck shell=bash disable=SC2154 # common.sh sets the folder.
 
 # Writes standard input to a file of the owner. The file that it replaces is kept.
@@ -9,6 +9,13 @@ carry() { # MODE USER:GROUP PATH FOLDER-MODE FOLDER-OWNER
     chmod "$1" "$new" && sync "$new" && mv -fT "$new" "$3" && sync "${3%/*}" && return
   rm -f "$new"
   return 1
+}
+
+# Succeeds if the key of Corosync still has the checksum on standard input.
+has_corosync_key() {
+  [ "$(corosync_key_sum)" = "$(cat)" ] && return
+  echo 'the key of Corosync has changed since the plan'
+  return 76
 }
 
 set_cib_aside() {

@@ -1,20 +1,23 @@
 //! Changes the token timeout of Corosync by a reload, without a restart.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
-use super::in_force::{CONSENSUS, NodeCorosync, RUNNING_TOKEN, TOKEN, TokenSettings, VERSION, number};
 use crate::inventory::{COROSYNC_CONF, ConfiguredResource, MachineInventory, UnknownFact};
-use crate::model::units::list;
 use crate::plan::complete::text::{with_corosync_value, without_corosync_value};
 use crate::plan::fencing::{DRBD_TIMEOUT, POWER_OFF};
+use crate::plan::in_force::{CONSENSUS, NodeCorosync, RUNNING_TOKEN, TOKEN, TokenSettings, VERSION, number};
+use crate::plan::reload::{self, ReloadScope, describe_unintended};
 use crate::plan::{Level, Phase, Planner, Section};
 use crate::situation::delays::{longest_fence_delay, setting_value};
 use crate::spec::Spec;
 use crate::wire::Argv;
-use crate::{Input, Job, MachineId, Probe, describe_cluster};
+use crate::{EndedStep, Facts, Input, Job, MachineId, Probe, describe_cluster};
 
 /// Succeeds if a key of Corosync has a value.
 const IS_IN_FORCE: &str = r#"line=$(corosync-cmapctl -g "$1") && echo "$line" && [ "${line##* }" = "$2" ]"#;
+
+const OWN_KEYS: [&str; 3] = [TOKEN, CONSENSUS, VERSION];
 
 /// What the user asks for, in milliseconds.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +47,7 @@ impl TokenChange {
     pub const LOWER: &str = "lower-token";
 
     /// The arguments that bring back the present token; `None`: it is unknown, or the wanted one.
-    pub fn undo(&self, facts: &crate::Facts) -> Option<Vec<String>> {
+    pub fn undo(&self, facts: &Facts) -> Option<Vec<String>> {
         let node = facts.nodes.iter().filter_map(Probe::read).find_map(NodeCorosync::of)?;
         let before = node.settings_in_force();
         let token = before.running_token.saturating_sub(node.addition);
@@ -88,39 +91,86 @@ pub(super) fn change(planner: &mut Planner<'_>, change: &TokenChange) {
     for (index, text) in texts.iter().enumerate() {
         planner.amend(index, COROSYNC_CONF, text, "set the token", &["corosync", "-t"]);
     }
-    reload(planner, &planner.spec.node_indexes().collect::<Vec<_>>(), &wanted);
+    put_in_force(planner, &planner.spec.node_indexes().collect::<Vec<_>>(), &wanted);
 }
 
-/// Does what it can on the nodes that answer. It puts `config_version` back too: a node that has missed both changes would
-/// otherwise exit at its next start.
-pub(super) fn restore(planner: &mut Planner<'_>, before: &TokenSettings) {
+/// What a change that has ended halfway has written, and what was there before.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TokenRestore {
+    written: TokenSettings,
+    in_force: TokenSettings,
+    /// By the index of each node whose file the change has written, or may have.
+    old_files: BTreeMap<usize, TokenSettings>,
+}
+
+impl TokenRestore {
+    /// `None`: the change has written nothing.
+    pub(super) fn after(change: &TokenChange, facts: &Facts, steps: &[EndedStep]) -> Option<Self> {
+        let nodes: Vec<NodeCorosync<'_>> =
+            facts.nodes.iter().map(|node| NodeCorosync::of(node.read()?)).collect::<Option<_>>()?;
+        let mut old_files = BTreeMap::new();
+        for EndedStep { step, .. } in steps.iter().filter(|ended| ended.may_have_effect()) {
+            if let (MachineId::Node(index), Some(_)) = (step.place, step.file_edit()) {
+                old_files.insert(index, TokenSettings::in_file(nodes[index].text));
+            }
+        }
+        if old_files.is_empty() {
+            return None;
+        }
+        Some(Self { written: wanted_settings(&nodes, change), in_force: nodes[0].settings_in_force(), old_files })
+    }
+
+    /// The indexes of the nodes that may still have the new token, in a file that the change has written or in force.
+    pub fn unrestored(&self, facts: &Facts) -> Vec<usize> {
+        let mut left = Vec::new();
+        for (index, node) in facts.nodes.iter().enumerate() {
+            let is_left = node.read().and_then(NodeCorosync::of).is_none_or(|node| {
+                (self.old_files.contains_key(&index) && node.has_in_file(&self.written)) || self.is_in_force(&node)
+            });
+            if is_left {
+                left.push(index);
+            }
+        }
+        left
+    }
+
+    /// Whether a node runs with the new values, or with timers that follow them.
+    fn is_in_force(&self, node: &NodeCorosync<'_>) -> bool {
+        let present = node.settings_in_force();
+        if present == self.in_force { !node.has_in_force(&self.in_force) } else { present == self.written }
+    }
+}
+
+/// Does what it can on the nodes that answer, and leaves alone what anybody else has written. It puts `config_version` back too: a node
+/// that has missed both changes would otherwise exit at its next start.
+pub(super) fn restore(planner: &mut Planner<'_>, restore: &TokenRestore) {
     planner.name_purpose("restore the token".to_owned());
     planner.enter(Section::Network);
     planner.begin(Phase::Cluster);
     let facts = planner.facts;
-    let read: Vec<_> =
-        planner.spec.node_indexes().filter_map(|index| Some((index, facts.nodes[index].read()?))).collect();
-    let running: Vec<_> =
-        read.iter().filter_map(|(index, machine)| Some((*index, NodeCorosync::of(machine)?))).collect();
-    if running.iter().any(|(_, node)| !node.has_in_force(before)) {
-        if read.iter().any(|(_, machine)| machine.members.len() > running.len()) {
-            let what = "a member of Corosync cannot be read: a reload would give the nodes different tokens";
-            return planner.check(Level::Refused, None, what, "restore the login to that node");
-        }
-        for (index, node) in &running {
-            let others: Vec<_> = node.differing_keys().into_iter().filter(|key| !is_own_key(key)).collect();
-            if !others.is_empty() {
-                return refuse_difference(planner, *index, &others);
-            }
+    for (index, old) in &restore.old_files {
+        if let Some(text) = facts.nodes[*index].read().and_then(|machine| machine.text(COROSYNC_CONF))
+            && TokenSettings::in_file(text).is_written_as(&restore.written)
+        {
+            planner.amend(*index, COROSYNC_CONF, &with_settings(text, old), "restore the token", &[]);
         }
     }
-    for (index, machine) in &read {
-        if let Some(text) = machine.text(COROSYNC_CONF) {
-            planner.amend(*index, COROSYNC_CONF, &with_settings(text, before), "restore the token", &[]);
+
+    let corosync = |index: usize| NodeCorosync::of(facts.nodes[index].read()?);
+    let running: Vec<usize> = planner.spec.node_indexes().filter(|index| corosync(*index).is_some()).collect();
+    if !running.iter().filter_map(|index| corosync(*index)).any(|node| restore.is_in_force(&node)) {
+        return;
+    }
+    for index in &running {
+        let text = planner.machines[*index].text(COROSYNC_CONF).unwrap_or_default();
+        if !TokenSettings::in_file(text).is_written_as(&restore.in_force) {
+            let what =
+                "this command has not written the token in its corosync.conf, and a reload would put that in force";
+            planner.refuse(*index, what, "hatui corosync show");
         }
     }
-    if running.iter().any(|(_, node)| !node.has_in_force(before)) {
-        reload(planner, &running.iter().map(|(index, _)| *index).collect::<Vec<_>>(), before);
+    if !planner.is_refused() {
+        put_in_force(planner, &running, &restore.in_force);
     }
 }
 
@@ -174,11 +224,7 @@ fn wanted_settings(nodes: &[NodeCorosync<'_>], change: &TokenChange) -> TokenSet
     wanted
 }
 
-fn is_own_key(key: &str) -> bool {
-    [TOKEN, CONSENSUS, VERSION].contains(&key)
-}
-
-/// A reload takes the whole file. It may differ from what is in force only as an interrupted change or undo leaves it.
+/// The token in a file may differ from the one in force only as an interrupted change or undo leaves it. The reload checks all else.
 fn check_files(planner: &mut Planner<'_>, nodes: &[NodeCorosync<'_>], wanted: &TokenSettings, change: &TokenChange) {
     for (index, node) in nodes.iter().enumerate() {
         let in_force = node.settings_in_force();
@@ -188,25 +234,20 @@ fn check_files(planner: &mut Planner<'_>, nodes: &[NodeCorosync<'_>], wanted: &T
             CONSENSUS => change
                 .consensus
                 .is_none_or(|new| ![number(&node.file, CONSENSUS), in_force.consensus].contains(&new.written())),
-            key => key != VERSION,
+            _ => false,
         });
         if node.file.contains_key("totem.key") {
             planner.refuse(index, "corosync.conf has the key of the cluster in it, which stays on its node", BY_HAND);
-        } else if !keys.is_empty() {
-            refuse_difference(planner, index, &keys);
+        } else if let Some((what, fix)) = describe_unintended(&keys) {
+            planner.refuse(index, what, fix);
         } else if in_force.consensus != nodes[0].settings_in_force().consensus && change.consensus.is_none() {
             planner.refuse(index, "has another consensus than the first node", "add --consensus");
         }
     }
 }
 
-const BY_HAND: &str = "edit `token` in each corosync.conf; then on one node, twice: corosync-cfgtool -R";
-
-fn refuse_difference(planner: &mut Planner<'_>, index: usize, keys: &[&str]) {
-    let what = format!("corosync.conf differs from the values in force, and a reload would change {}", list(keys));
-    let fix = format!("put the file back, or reload it by hand; in force there: corosync-cmapctl {}", keys[0]);
-    planner.refuse(index, what, fix);
-}
+const BY_HAND: &str = "edit `token` in each corosync.conf; if `hatui corosync show` names no difference between the nodes, on one of \
+     them, twice: corosync-cfgtool -R";
 
 fn check_times(planner: &mut Planner<'_>, nodes: &[NodeCorosync<'_>], wanted: &TokenSettings, change: &TokenChange) {
     let least_consensus = wanted.running_token * 6 / 5;
@@ -288,12 +329,12 @@ fn with_settings(text: &str, settings: &TokenSettings) -> String {
     text
 }
 
-/// A reload reports only the result of its own node. Through Corosync 3.1.10, it derives knet's timers from the token before it.
-fn reload(planner: &mut Planner<'_>, nodes: &[usize], wanted: &TokenSettings) {
-    let (place, job) = (MachineId::Node(nodes[0]), Job::run("corosync-cfgtool", &["-R"]));
-    planner.barrier();
-    planner.step(place, "reload the Corosync configuration", job.clone(), 1);
-    planner.step(place, "reload it again, so that knet's timers follow the token", job, 1);
+/// A reload reports only the result of its own node, so each node is asked afterwards.
+fn put_in_force(planner: &mut Planner<'_>, nodes: &[usize], wanted: &TokenSettings) {
+    if !reload::reload(planner, nodes[0], ReloadScope::Keys(&OWN_KEYS)) {
+        return;
+    }
+    reload::reload_timers(planner, nodes[0]);
     planner.barrier();
     let check = Argv::new("sh").args(["-c", IS_IN_FORCE, "in-force", RUNNING_TOKEN, &wanted.running_token.to_string()]);
     for index in nodes {

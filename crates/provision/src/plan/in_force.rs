@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::Machine;
 use crate::inventory::{COROSYNC_CONF, CorosyncConf};
 use crate::plan::edits::without_secret_lines;
-use crate::{Facts, Machine, Probe};
 
 pub(super) const TOKEN: &str = "totem.token";
 pub(super) const CONSENSUS: &str = "totem.consensus";
@@ -27,7 +27,7 @@ const PONG_COUNT: u64 = 2;
 
 /// The lines of `corosync.conf` that a change of the token sets. `None`: the file has no such line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct TokenSettings {
+pub(super) struct TokenSettings {
     pub(super) token: Option<u64>,
     pub(super) consensus: Option<u64>,
     pub(super) version: Option<u64>,
@@ -125,14 +125,16 @@ impl TokenSettings {
         [(TOKEN, self.token), (CONSENSUS, self.consensus), (VERSION, self.version)]
     }
 
-    /// Those with which the first node runs.
-    pub fn in_force(facts: &Facts) -> Option<Self> {
-        facts.nodes.iter().filter_map(Probe::read).find_map(NodeCorosync::of).map(|node| node.settings_in_force())
+    /// Whether both have the same lines in a file.
+    pub(super) fn is_written_as(&self, other: &Self) -> bool {
+        self.lines() == other.lines()
     }
 
-    /// Whether a node has them in its file, and in force.
-    pub fn is_on(&self, node: &Probe<Machine>) -> bool {
-        node.read().and_then(NodeCorosync::of).is_some_and(|node| node.has_in_file(self) && node.has_in_force(self))
+    /// Those in the text of a file, which says nothing of the token in force.
+    pub(super) fn in_file(text: &str) -> Self {
+        let file = CorosyncConf::read(text).by_runtime_key();
+        let [token, consensus, version] = [TOKEN, CONSENSUS, VERSION].map(|key| number(&file, key));
+        Self { token, consensus, version, running_token: 0 }
     }
 }
 
