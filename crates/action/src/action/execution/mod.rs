@@ -519,8 +519,11 @@ impl Execution {
     }
 
     fn finish(&mut self, situation: Situation<'_>) {
-        let notes =
+        let mut notes =
             if self.run.is_stopped() { self.notes_of_stop(situation) } else { self.notes_of_success(situation) };
+        // A fencing that the forecast lacks has ended the action already, so these only inform.
+        let fencings = self.verifier.surprises.fencings(self.run.failed.as_deref(), situation);
+        notes.extend(fencings.into_iter().map(|text| Detail::new(NoteLevel::Information, text)));
         let mut verdict = ActionVerdict::of(WorstFirst::new(notes), situation.now.since(self.began));
         self.own_notes.clone_from(&verdict.notes);
         verdict.describe_present(&self.own_notes, &self.plan().intent, situation);

@@ -24,6 +24,8 @@ const LOOP_LENGTH: usize = 3;
 pub(super) struct Surprises {
     /// The nodes that must not be fenced, each with its last fencing.
     spared_nodes: BTreeMap<NodeName, Option<Text>>,
+    /// The last fencing of each node but the one that the action itself fences.
+    last_fencings: BTreeMap<NodeName, Option<Text>>,
     /// Whether the scheduler has said what becomes of the resources.
     watches_resources: bool,
     /// The primitives that the forecast changes.
@@ -43,8 +45,9 @@ pub(super) struct Surprises {
 
 impl Surprises {
     pub(super) fn new(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
+        let last_fencings = last_fencings(plan, situation);
         let Some((forecast, status)) = plan.forecast.as_ref().zip(situation.status()) else {
-            return Self { spared_nodes: started_nodes(plan, situation), ..Self::default() };
+            return Self { spared_nodes: started_nodes(plan, situation), last_fencings, ..Self::default() };
         };
         let followers = followers_of_probes(&plan.intent, situation).into_iter().flat_map(Item::primitives);
         let mut may_restart: BTreeSet<_> = followers.map(|part| part.id.clone()).collect();
@@ -70,6 +73,7 @@ impl Surprises {
 
         Self {
             spared_nodes: spared_nodes.map(|node| (node.clone(), situation.last_fenced(node))).collect(),
+            last_fencings,
             // A stop of the stack, and the end of a split brain, must not be left half done for a failed monitor.
             watches_resources: preview.missing.is_none()
                 && (plan.intent.brings_nodes()
@@ -131,6 +135,18 @@ impl Surprises {
         (!ids.is_empty()).then(|| format!("restarted during the probes: {}", list(&Vec::from_iter(ids))))
     }
 
+    /// A note for each node that was fenced during the action, whatever else has ended it. `failure`: what has, which may name one.
+    pub(super) fn fencings(&self, failure: Option<&str>, situation: Situation<'_>) -> Vec<String> {
+        let mut notes = Vec::new();
+        for (node, before) in &self.last_fencings {
+            let is_named = failure.is_some_and(|failure| failure == self.describe_fencing(node, true));
+            if situation.is_fenced_since(node, before.as_ref()) && !is_named {
+                notes.push(format!("{node} was fenced during this action"));
+            }
+        }
+        notes
+    }
+
     /// Whether a node of the action itself is fenced.
     pub(super) fn is_own_node_fenced(&self, plan: &ActionPlan, situation: Situation<'_>) -> bool {
         let mut own = self.spared_nodes.iter().filter(|(node, _)| plan.intent.concerns(node));
@@ -144,10 +160,14 @@ impl Surprises {
         let mut spared = self.spared_nodes.iter();
         let (node, before) =
             spared.find(|(node, before)| is_being_fenced(node, situation) || was_fenced(node, before))?;
-        let state = if was_fenced(node, before) { "was fenced" } else { "is to be fenced" };
+        Some(self.describe_fencing(node, was_fenced(node, before)))
+    }
+
+    fn describe_fencing(&self, node: &NodeName, is_over: bool) -> String {
+        let state = if is_over { "was fenced" } else { "is to be fenced" };
         let cause = self.failures.iter().rfind(|failure| failure.node == *node);
         let cause = cause.map_or_else(String::new, |failure| format!(": {}", describe_failure(failure)));
-        Some(format!("unexpected: {node} {state}{cause}; {FIX} {}", Fix::from(shell!["history"])))
+        format!("unexpected: {node} {state}{cause}; {FIX} {}", Fix::from(shell!["history"]))
     }
 
     fn failure(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<String> {
@@ -194,6 +214,13 @@ fn started_nodes(plan: &ActionPlan, situation: Situation<'_>) -> BTreeMap<NodeNa
     let steps = plan.steps.iter().filter(|_| plan.intent.starts_stack() && situation.is_cluster_idle());
     let nodes = steps.filter_map(|step| if let StepNode::Node(node) = &step.at { Some(node) } else { None });
     nodes.map(|node| (node.clone(), situation.last_fenced(node))).collect()
+}
+
+/// Without the fencer's history, an old fencing could later look like a new one.
+fn last_fencings(plan: &ActionPlan, situation: Situation<'_>) -> BTreeMap<NodeName, Option<Text>> {
+    let Some(status) = situation.status().filter(|status| status.fencing.is_some()) else { return BTreeMap::new() };
+    let others = status.members.iter().map(|member| &member.name).filter(|node| plan.intent.victim() != Some(node));
+    others.map(|node| (node.clone(), situation.last_fenced(node))).collect()
 }
 
 fn is_being_fenced(node: &NodeName, situation: Situation<'_>) -> bool {
