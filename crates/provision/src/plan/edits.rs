@@ -47,7 +47,9 @@ impl Planner<'_> {
     pub(super) fn amend(&mut self, index: usize, path: &str, text: &str, purpose: &str, check: &[&str]) {
         let file = self.machines[index].files.get(path).cloned().unwrap_or_default();
         let old = file.text.unwrap_or_default();
-        let Some(diff) = unified_diff(&old, text) else {
+        // Where bytes were replaced, the text no longer has the sum of the file.
+        let is_exact = sha256_hex(&old) == file.sum;
+        let Some(diff) = unified_diff(&old, text, is_exact) else {
             let what = format!("cannot {purpose} in {path}: a line that must change has a secret, or is not UTF-8");
             return self.refuse(index, what, "put that on a line of its own");
         };
@@ -71,7 +73,7 @@ pub(super) fn without_secret_lines(text: &str) -> String {
 }
 
 /// `None`: a changed line may have a secret, which hatui neither shows nor always knows, or has bytes that would be lost.
-fn unified_diff(old: &str, new: &str) -> Option<String> {
+fn unified_diff(old: &str, new: &str, is_exact: bool) -> Option<String> {
     let old: Vec<&str> = old.split_terminator('\n').collect();
     let new: Vec<&str> = new.split_terminator('\n').collect();
     let mut text = String::new();
@@ -80,7 +82,8 @@ fn unified_diff(old: &str, new: &str) -> Option<String> {
         for change in hunk.iter_changes() {
             let line: &str = change.value();
             let is_secret = has_secret(line);
-            if (is_secret || line.contains(char::REPLACEMENT_CHARACTER)) && change.tag() != ChangeTag::Equal {
+            let is_damaged = !is_exact && line.contains(char::REPLACEMENT_CHARACTER);
+            if (is_secret || is_damaged) && change.tag() != ChangeTag::Equal {
                 return None;
             }
             let _ = writeln!(text, "{}{}", change.tag(), if is_secret { SECRET_LINE } else { line });
