@@ -66,6 +66,11 @@ pub struct ReplaceDiskArgs {
     /// Erase a disk that is not blank; the refusal has the value.
     #[arg(long, value_name = "DISK")]
     pub(crate) erase: Option<String>,
+    /// State beside-run:ID; the refusal has the value.
+    ///
+    /// It says that the run which holds the lock of the cluster has stopped or died.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) confirm: Vec<String>,
     #[command(flatten)]
     pub(crate) repair: RepairArgs,
 }

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use rustix::process::geteuid;
 
 use super::from_files::RecordedState;
+use super::help::keep_commands_in_demo;
 use super::ignore;
 use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
@@ -307,7 +308,9 @@ impl Context {
 
     /// A simulated cluster. Its clock stops while the machine is suspended.
     pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<SelectedCluster, UserError> {
-        Ok(self.simulated(name, &named_scenario(name)?, seed, start))
+        let scenario = named_scenario(name)?;
+        keep_commands_in_demo(name);
+        Ok(self.simulated(name, &scenario, seed, start))
     }
 
     /// The simulated cluster of a scenario.

@@ -11,6 +11,7 @@ mod init;
 mod node_loss;
 mod prompt;
 pub(super) mod repair;
+mod repair_end;
 mod wizard;
 
 use std::os::unix::fs::DirBuilderExt as _;

@@ -22,6 +22,7 @@ mod client;
 pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod crash;
+pub(crate) mod demo_commands;
 mod edit_input;
 pub mod effects;
 pub(crate) mod fleet;

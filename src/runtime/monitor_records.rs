@@ -43,14 +43,11 @@ impl RunRecorder {
 impl RecordedRun {
     /// Returns the record once the run is over.
     fn follow(&mut self, kind: RunKind, context: &RecordContext, app: &App) -> Option<Vec<Line>> {
-        let (is_confirmed, is_running) = match kind {
-            RunKind::Drill => (
-                app.session.drill().is_some_and(|own| own.is_confirmed) && !app.session.is_drill_on_stage(),
-                app.session.is_drilling(),
-            ),
-            RunKind::Rolling => {
-                (app.session.patching().is_some_and(|own| own.confirmed_at.is_some()), app.session.is_patching())
-            }
+        let (is_confirmed, is_running) = if kind == RunKind::Drill {
+            let is_confirmed = app.session.drill().is_some_and(|own| own.is_confirmed);
+            (is_confirmed && !app.session.is_drill_on_stage(), app.session.is_drilling())
+        } else {
+            (app.session.patching().is_some_and(|own| own.confirmed_at.is_some()), app.session.is_patching())
         };
         if !is_confirmed {
             *self = Self::NotConfirmed;

@@ -6,7 +6,7 @@ use crossterm::cursor::MoveToPreviousLine;
 use crossterm::queue;
 use crossterm::terminal::{Clear, ClearType};
 
-use super::output_queue;
+use super::{demo_commands, output_queue};
 use crate::secrets::Outgoing;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,7 +29,7 @@ impl Stream {
     }
 
     pub(crate) fn write(self, text: &Outgoing) -> io::Result<()> {
-        output_queue::write(self, text.as_bytes())
+        output_queue::write(self, demo_commands::printed(text.as_str()).as_bytes())
     }
 
     pub(super) fn write_blocking(self, bytes: &[u8]) -> io::Result<()> {

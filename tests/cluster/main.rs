@@ -37,6 +37,7 @@ mod program;
 mod prompts;
 mod quit;
 mod remote_node;
+mod repairs;
 mod stack;
 mod standby;
 mod sudo;
@@ -181,6 +182,7 @@ fn main() -> ExitCode {
         on_labs("platform_timeouts_let_a_lost_node_fail_over", platform_timeouts::let_a_lost_node_fail_over)
             .with_ignored_flag(true),
         on_labs("completion_refuses_harm", complete::harm_is_refused).with_ignored_flag(true),
+        on_labs("repair_is_checked_locked_and_recorded", repairs::token_is_an_action).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),
         on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),
     ];

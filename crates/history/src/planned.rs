@@ -85,7 +85,7 @@ impl PastTurn {
 impl PastTurns {
     /// Takes the mark that the inputs have from this time on.
     pub(super) fn note(&mut self, mark: Option<RunMark>, at: Stamp) {
-        let mark = mark.filter(|mark| mark.kind.is_some() && !mark.nodes.is_empty());
+        let mark = mark.filter(|mark| mark.kind.is_some() && !mark.is_repair() && !mark.nodes.is_empty());
         if let Some(open) = self.0.last_mut().filter(|last| last.span.to == NEVER) {
             let is_same =
                 |new: &&RunMark| (&new.id, &new.nodes, &new.turn) == (&open.mark.id, &open.mark.nodes, &open.mark.turn);

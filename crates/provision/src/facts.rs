@@ -195,6 +195,8 @@ pub struct Machine {
     pub standby: Vec<String>,
     /// The names of the nodes with a failed fencing in the history.
     pub unfenced: Vec<String>,
+    /// The fencings that have succeeded.
+    pub fencings: BTreeSet<PastFencing>,
     /// The ids of the resources whose start has failed, and that run on no node.
     pub failed: Vec<String>,
     /// The parameters of the installed fence agents of the specification, by their metadata.
@@ -296,6 +298,14 @@ impl Machine {
     pub fn has(&self, address: IpAddr) -> bool {
         self.addresses.iter().any(|own| own.net.addr() == address)
     }
+}
+
+/// An entry of the fencer's history.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PastFencing {
+    pub target: String,
+    /// As the node has printed it. It only tells two fencings apart.
+    pub completed: String,
 }
 
 /// A parameter of a fence agent.

@@ -549,7 +549,7 @@ pacemaker() {
     return
   fi
   tell "<${said#*<}" cib
-  ask crm_mon -1 --output-as=xml
+  ask crm_mon -1 --output-as=xml --fence-history=3
   [ $code = 0 ] || { unread pacemaker "$said"; return; }
   while read -r line; do
     case $line in
@@ -564,6 +564,11 @@ pacemaker() {
       '<resource_history '*' fail-count="'*)
         name=${line#* id=\"} line=${line#* fail-count=\"}
         say failures node="$node" resource="${name%%\"*}" count="${line%%\"*}" ;;
+      # An unfencing has the action `on`.
+      '<fence_event '*'action="on"'*'status="success"'*) ;;
+      '<fence_event '*'status="success"'*)
+        name=${line#*target=\"} line=${line#*completed=\"}
+        say fenced target="${name%%\"*}" at="${line%%\"*}" ;;
       '<fence_event '*'status="failed"'*) name=${line#*target=\"} unfenced+=,${name%%\"*} ;;
       '<node '*' online="true"'*' pending="false"'*' unclean="false"'*) line=${line#*name=\"} online+=,${line%%\"*} ;;
       '<node '*' unclean="true"'*) line=${line#*name=\"} unclean+=,${line%%\"*} ;;

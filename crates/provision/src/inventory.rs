@@ -78,6 +78,11 @@ impl<'a> Inventory<'a> {
         self.cib_source.map_or(&Cib::Missing, |id| &self.machines[&id].cib)
     }
 
+    /// The node that has reported that configuration.
+    pub(super) fn cib_source(&self) -> Option<MachineId> {
+        self.cib_source
+    }
+
     /// Whether a node is online in the cluster with that configuration.
     pub(super) fn is_online(&self, node: &str) -> bool {
         self.cib_source.is_some_and(|id| self.machines[&id].report.online.iter().any(|name| name == node))

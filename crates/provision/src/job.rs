@@ -91,6 +91,8 @@ pub enum Job {
     Carry {
         from: MachineId,
         path: String,
+        /// Its SHA-256 sum, which the copy must have. It goes before the content on standard input, since it can give a password away.
+        sum: String,
         rights: FileRights,
         /// For its folder, if that is missing.
         folder_rights: FileRights,

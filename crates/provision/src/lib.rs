@@ -71,6 +71,7 @@ mod session;
 pub mod signature;
 pub mod spec;
 pub mod survey;
+mod unplanned;
 mod untested;
 
 use hatui_action::{action, forecast, sequence, situation};
@@ -95,11 +96,11 @@ pub use medium::is_image;
 pub use os::install_hint;
 pub use plain_secrets::without_plain_secrets;
 use plan::is_recorded;
+pub use plan::{BESIDE_RUN, LockSite, Request, Task, Workstation, refused_values};
 pub use plan::{
     Check, Level, Phase, Plan, PlanState, Section, Step, complete, destroy, expected_host, fencing, forecast_steps,
     host_key, is_new_machine, is_tested, plan, plan_erasing, record_failover_test, removal, repair, replace,
 };
-pub use plan::{Request, Task, Workstation, refused_values};
 pub use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 use spec::{Filesystem, Machines, Module, ModuleSource, Sbd};
 pub use untested::untested_routes;

@@ -21,6 +21,7 @@ mod gaps;
 mod grow;
 mod identity;
 mod in_force;
+mod lock;
 pub(super) mod machines;
 mod mirror;
 mod module;
@@ -49,6 +50,7 @@ mod workstation;
 use core::time::Duration;
 
 pub use forecast::forecast_steps;
+pub use lock::{BESIDE_RUN, LockSite};
 pub use machines::{expected_host, host_key, is_new_machine};
 pub use objections::refused_values;
 use planner::Planner;

@@ -111,6 +111,14 @@ pub(super) fn command_for(typed: &str) -> String {
     [vec!["hatui".to_owned()], names, vec!["-h".to_owned()]].concat().join(" ")
 }
 
+/// Lets each command that is printed from now on address this scenario. Those that need no cluster stay as they are.
+pub(super) fn keep_commands_in_demo(scenario: &str) {
+    const WITHOUT_CLUSTER: [&str; 6] = ["demo", "help", "man", "version", "completions", "sudoers"];
+    let mut first_words: Vec<&str> = TASKS.iter().flat_map(CommandGroup::names).collect();
+    first_words.retain(|word| !WITHOUT_CLUSTER.contains(word));
+    crate::runtime::demo_commands::begin(scenario, &first_words);
+}
+
 /// Whether a verb can begin with this word.
 pub(super) fn begins_verb(word: &str) -> bool {
     matches!(word, "crm" | "pcs") || topic(word).is_some()

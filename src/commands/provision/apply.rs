@@ -20,7 +20,7 @@ use crate::provision::{
 use crate::report::applying::applied_text;
 use crate::report::provision::checks_text;
 use crate::report::{connection_lines, overview_lines};
-use crate::runtime::provision::{Log, Purpose, run_steps};
+use crate::runtime::provision::{Log, Purpose, RepairRun, fencing_notice, run_steps};
 use crate::runtime::stream::{Stream, print_notice};
 
 /// The option that can confirm a plan without a question.
@@ -61,7 +61,9 @@ async fn apply_on(
     let task = options.replace.map_or(Task::Apply, |node| Task::Replace(node.to_owned()));
     let goal = if options.skip_test { SessionGoal::Apply } else { SessionGoal::ApplyAndTest };
     let mut session = begin(provisioning, request(task, options.disks)?, goal).await?;
-    match review_and_run(context, provisioning, &mut session, ConfirmOption::Yes(options.yes)).await? {
+    let outcome = review_and_run(context, provisioning, &mut session, ConfirmOption::Yes(options.yes), None).await?;
+    print_fencings(provisioning, &session).await;
+    match outcome {
         ChangeOutcome::Stopped(code) => return Ok(code),
         _ if spec.is_adopted => return Ok(ExitCode::SUCCESS),
         ChangeOutcome::Done => clusters::add_and_print(context, provisioning)?,
@@ -78,6 +80,16 @@ async fn apply_on(
         print_untested(spec, "hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Names the nodes that were fenced while a cluster that already ran was changed.
+async fn print_fencings(provisioning: &ProvisionContext, session: &ProvisionSession) {
+    if session.apply().outcome().is_none() || session.facts().lock_site().node.is_none() {
+        return;
+    }
+    for fencing in provisioning.connections.inspect().await.fencings_since(session.facts()) {
+        print_notice(&fencing_notice(&fencing));
+    }
 }
 
 /// Names the commands that prove the failover. `test` leaves out the devices that are not verified.
@@ -97,7 +109,7 @@ pub(super) async fn destroy(
     let request = Request { task: Task::Destroy(volumes.to_vec()), ..Request::default() };
     let outcome = async {
         let mut session = begin(&provisioning, request, SessionGoal::Destroy).await?;
-        review_and_run(context, &provisioning, &mut session, ConfirmOption::Name(confirm)).await
+        review_and_run(context, &provisioning, &mut session, ConfirmOption::Name(confirm), None).await
     };
     let outcome = outcome.await;
     provisioning.connections.close().await;
@@ -138,6 +150,7 @@ pub(super) async fn review_and_run(
     provisioning: &ProvisionContext,
     session: &mut ProvisionSession,
     option: ConfirmOption<'_>,
+    repair: Option<&Arc<RepairRun>>,
 ) -> eyre::Result<ChangeOutcome> {
     let ProvisionContext { spec, connections, clock, folder, .. } = provisioning;
     let mut orders = Vec::new();
@@ -152,9 +165,18 @@ pub(super) async fn review_and_run(
             _ => return Ok(ChangeOutcome::Stopped(ExitCode::from(plan.exit_code().max(2)))),
         }
     }
-    let log = Log::of(&spec.name, folder, *clock)?;
+    let log = match repair {
+        Some(repair) => {
+            repair.see(session.facts()).await;
+            repair.log()
+        }
+        None => Arc::new(Log::of(&spec.name, folder, *clock)?),
+    };
+    log.lock()?;
     let mut lines = context.progress_lines();
-    run_steps(session, orders, connections, *clock, &log, &mut lines).await.wrap_err("cannot listen for signals")?;
+    run_steps(session, orders, connections, *clock, &log, repair, &mut lines)
+        .await
+        .wrap_err("cannot listen for signals")?;
     match session.apply().outcome() {
         Some(ApplyOutcome::Done) if context.has_json => Ok(ChangeOutcome::Done),
         _ => Ok(print_result(provisioning, session.apply(), &log)?),

@@ -9,6 +9,7 @@ use color_eyre::eyre;
 use super::apply::{ChangeOutcome, ConfirmOption, print_untested, review_and_run};
 use super::init::require_read;
 use super::prompt::not_confirmed;
+use super::repair_end::{self, operator};
 use super::{FileText, ProvisionContext, plan_text, provision_folder, wizard};
 use crate::cli::provision::CompleteArgs;
 use crate::commands::logins::{SudoOffer, allow_prompts, join_cluster};
@@ -16,6 +17,7 @@ use crate::commands::watch::continue_monitor;
 use crate::commands::{Context, print, send};
 use crate::error::{UserError, UserErrorKind};
 use crate::model::Text;
+use crate::model::tools::run_mark::RunKind;
 use crate::provision::complete::Outline;
 use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
@@ -26,8 +28,8 @@ use crate::report::JsonError;
 use crate::report::completion::{completion_json, undo_lines};
 use crate::report::provision::provision_error_json;
 use crate::runtime::provision::{
-    Connections, EffectRunner, Endpoint, LocalHost, Purpose, RunningCluster, WizardEnding, WizardFiles,
-    refuse_read_only,
+    Connections, EffectRunner, Endpoint, LocalHost, Purpose, RepairRun, RunningCluster, WizardEnding, WizardFiles,
+    completion_undo, refuse_read_only,
 };
 use crate::runtime::select::Selection;
 use crate::runtime::stream::print_notice;
@@ -43,6 +45,8 @@ struct OpenCluster {
     provisioning: ProvisionContext,
     draft: Draft,
     found: Discovery,
+    /// Its name in `clusters.toml`.
+    entry: Option<String>,
 }
 
 pub(super) async fn run(context: &Context, args: &CompleteArgs) -> eyre::Result<ExitCode> {
@@ -151,7 +155,7 @@ async fn open(
     if !matches!(opened, Ok(Some(_))) {
         nodes.close().await;
     }
-    opened
+    Ok(opened?.map(|cluster| OpenCluster { entry: selection.title.clone(), ..cluster }))
 }
 
 async fn describe(
@@ -186,7 +190,7 @@ async fn describe(
     let local_host = LocalHost::read(context.paths.host.clone());
     let provisioning =
         ProvisionContext { file, spec: cluster.spec()?, connections, local_host, clock, folder: provision_folder()? };
-    Ok(Some(OpenCluster { provisioning, draft: cluster.draft, found }))
+    Ok(Some(OpenCluster { provisioning, draft: cluster.draft, found, entry: None }))
 }
 
 fn print_plan(
@@ -205,22 +209,31 @@ fn print_plan(
 }
 
 async fn in_script(context: &Context, cluster: OpenCluster, args: &CompleteArgs) -> eyre::Result<ExitCode> {
-    let OpenCluster { provisioning, found, .. } = cluster;
+    let OpenCluster { provisioning, found, entry, .. } = cluster;
     let spec = &provisioning.spec;
     let planner = provisioning.planner(Request::default());
     let mut session = ProvisionSession::new(Arc::clone(spec), planner, SessionGoal::Apply, found.facts);
     if args.dry_run {
         return Ok(print_plan(context, spec, session.facts(), session.plan(), args.details)?);
     }
-    let outcome = review_and_run(context, &provisioning, &mut session, ConfirmOption::Yes(args.yes)).await;
-    if args.json {
-        print(&completion_json(spec, session.facts(), session.plan(), session.apply().outcome()))?;
-    } else if session.stage() == SessionStage::Done {
-        let mut changes = Outline::of(spec, session.facts()).changes;
-        let is_unfinished = !changes.is_empty() && !matches!(outcome, Ok(ChangeOutcome::Done));
-        changes.retain(|change| !is_unfinished || change.has_begun(session.apply()));
-        send(&context.render_verbatim(&undo_lines(&changes, is_unfinished)))?;
-    }
+    let operator = operator(context, &provisioning, entry, false)?;
+    let connections = Arc::clone(&provisioning.connections);
+    let run = Arc::new(RepairRun::new(operator, RunKind::Completion, None, &session, connections, provisioning.clock)?);
+    let outcome = review_and_run(context, &provisioning, &mut session, ConfirmOption::Yes(args.yes), Some(&run)).await;
+
+    let has_run = session.stage() == SessionStage::Done;
+    let mut changes = if has_run { Outline::of(spec, session.facts()).changes } else { Vec::new() };
+    let is_unfinished = !changes.is_empty() && !matches!(outcome, Ok(ChangeOutcome::Done));
+    changes.retain(|change| !is_unfinished || change.has_begun(session.apply()));
+    let printed = if args.json {
+        print(&completion_json(spec, session.facts(), session.plan(), session.apply().outcome()))
+    } else if has_run {
+        send(&context.render_verbatim(&undo_lines(&changes, is_unfinished)))
+    } else {
+        Ok(true)
+    };
+    let outcome = repair_end::finish(&run, &session, outcome, completion_undo(&changes)).await;
+    printed?;
     match outcome? {
         ChangeOutcome::Stopped(code) => return Ok(code),
         ChangeOutcome::Done => print_untested(spec, "hatui drill"),
@@ -241,7 +254,7 @@ pub(in crate::commands) async fn in_wizard(
             .map_err(|failed| failed.error())?;
     }
     print_notice("reading the nodes");
-    let Some(OpenCluster { provisioning, draft, found }) =
+    let Some(OpenCluster { provisioning, draft, found, entry }) =
         Box::pin(open(context, selection, answers_file(None)?, Purpose::Change)).await?
     else {
         return Ok(Some(ExitCode::from(2)));
@@ -253,6 +266,7 @@ pub(in crate::commands) async fn in_wizard(
         return Ok(Some(print_plan(context, &found.spec, &found.facts, &plan, false)?));
     }
     let kept = kept_answers(&provisioning.folder, &found);
+    let operator = operator(context, &provisioning, entry, false)?;
     let files = WizardFiles {
         options: context.options.clone(),
         paths: context.paths.clone(),
@@ -261,7 +275,8 @@ pub(in crate::commands) async fn in_wizard(
         file: PathBuf::new(),
         known_content: None,
     };
-    let mut runner = EffectRunner::real(files, provisioning.clock).connected(provisioning.connections);
+    let mut runner =
+        EffectRunner::real(files, provisioning.clock).connected(provisioning.connections).operated_by(operator);
     let mut wizard = Wizard::completing(draft, found, false, wizard::planner(context));
     if let Ok(text) = user_file::read_text(&kept) {
         wizard.restore_answers(&text);

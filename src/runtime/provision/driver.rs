@@ -9,7 +9,7 @@ use tokio::time::{MissedTickBehavior, interval};
 use super::connections::Connections;
 use super::log::Log;
 use super::progress::ProgressLines;
-use super::step;
+use super::{RepairRun, step};
 use crate::model::Text;
 use crate::model::units::format_seconds;
 use crate::provision::{
@@ -30,6 +30,9 @@ pub(super) enum DriverEvent {
     Ended { tag: RunTag, description: String, took: Duration, exit: Exit, output: Vec<u8> },
 }
 
+/// The exit code of a step that the lock of another run keeps from starting. No step has it by itself.
+const NOT_ALLOWED: u8 = 69;
+
 /// The number of lines of its output that are shown when a step fails.
 const FAILURE_LINES: usize = 12;
 
@@ -40,6 +43,7 @@ pub(crate) async fn run_steps(
     connections: &Arc<Connections>,
     clock: Clock,
     log: &Log,
+    repair: Option<&Arc<RepairRun>>,
     lines: &mut ProgressLines,
 ) -> std::io::Result<()> {
     crate::runtime::output_queue::begin();
@@ -54,7 +58,7 @@ pub(crate) async fn run_steps(
                     if let ApplyOrder::Run { step, .. } = &order {
                         report_start(step, log, lines);
                     }
-                    perform(order, connections, clock, events.clone());
+                    perform(order, connections, repair.cloned(), clock, events.clone());
                 }
                 SessionOrder::AnnounceWait => {
                     lines.print("interrupted: waiting for the running steps (interrupt again to leave now)");
@@ -114,6 +118,10 @@ pub(super) fn log_output(output: &[u8], result: &str, log: Option<&Log>) -> Text
     if let Some(log) = log {
         log.write(&format!("{}\n{result}", String::from_utf8_lossy(output)));
     }
+    last_line(output)
+}
+
+pub(super) fn last_line(output: &[u8]) -> Text {
     last_lines(output).pop().unwrap_or_else(|| Text::new(""))
 }
 
@@ -126,28 +134,60 @@ fn report_start(step: &Step, log: &Log, lines: &mut ProgressLines) {
 
 /// Logs the command of a step.
 pub(super) fn log_start(step: &Step, log: &Log) {
-    let argv = step_argv(&step.description, &step.job);
+    let command = step_command(step).map_or_default(|command| command.as_slice().join(" "));
+    log.write(&format!("{} [{command}]", step.description));
+}
+
+/// The verb of a step with its arguments; `None`: it has no command.
+pub(super) fn step_command(step: &Step) -> Option<Argv> {
+    let argv = step_argv(&step.description, &step.job)?;
     // The program itself and the description come first.
-    let args = argv.iter().flat_map(Argv::as_slice).skip_while(|word| *word != "hatui-step").skip(2);
-    let job: Vec<&str> = args.map(String::as_str).collect();
-    log.write(&format!("{} [{}]", step.description, job.join(" ")));
+    let mut words = argv.as_slice().iter().skip_while(|word| *word != "hatui-step").skip(2);
+    Some(Argv::new(words.next()?).args(words.cloned()))
+}
+
+/// Runs a step of a repair under its lock, and writes it to the audit log.
+async fn within(
+    repair: &RepairRun,
+    step: &Step,
+    clock: Clock,
+    run: impl Future<Output = (Exit, Vec<u8>)>,
+) -> (Exit, Vec<u8>) {
+    if let Err(why) = repair.before(step).await {
+        return (Exit::Code(NOT_ALLOWED), why.into_bytes());
+    }
+    let began = clock.now();
+    let (exit, output) = run.await;
+    repair.after(step, began, &exit, &output);
+    (exit, output)
 }
 
 /// Performs an order in a task of its own, which reports the result.
 pub(super) fn perform<E: From<DriverEvent> + Send + 'static>(
     order: ApplyOrder,
     connections: &Arc<Connections>,
+    repair: Option<Arc<RepairRun>>,
     clock: Clock,
     events: UnboundedSender<E>,
 ) {
     let connections = Arc::clone(connections);
     spawn_task(async move {
         let event = match order {
-            ApplyOrder::Read => DriverEvent::Read(Box::new(connections.read().await)),
+            ApplyOrder::Read => {
+                let facts = connections.read().await;
+                if let Some(repair) = &repair {
+                    repair.see(&facts).await;
+                }
+                DriverEvent::Read(Box::new(facts))
+            }
             ApplyOrder::Run { tag, step, deadline } => {
                 let began = clock.now();
                 let on_output = |bytes: &[u8]| drop(events.send(DriverEvent::Output(tag, bytes.to_vec()).into()));
-                let (exit, output) = step::run(&connections, &step, deadline, &on_output).await;
+                let run = step::run(&connections, &step, deadline, &on_output);
+                let (exit, output) = match &repair {
+                    Some(repair) => within(repair, &step, clock, run).await,
+                    None => run.await,
+                };
                 DriverEvent::Ended { tag, description: step.description, took: clock.now().since(began), exit, output }
             }
         };

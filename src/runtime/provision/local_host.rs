@@ -10,6 +10,7 @@ use crate::provision::platforms::TYPED_PASSWORD;
 use crate::provision::spec::{Secret, Spec};
 use crate::provision::{Facts, Plan, Request, Workstation};
 use crate::runtime::select::is_local_host;
+use crate::runtime::state_folder;
 use crate::runtime::user_file::read_bytes;
 use crate::wire::sha256_hex;
 
@@ -30,13 +31,17 @@ pub(crate) struct LocalHost {
     pub(crate) name: Option<String>,
     /// Its machine id; empty: unknown.
     pub(crate) id: String,
+    /// What the id of each lock begins with that a repair takes from here.
+    pub(crate) lock_name: String,
 }
 
 impl LocalHost {
     /// Reads the machine id of this host, called `name`.
     pub(crate) fn read(name: Option<String>) -> Self {
         let id = std::fs::read_to_string("/etc/machine-id").unwrap_or_default().trim().to_owned();
-        Self { name, id }
+        // The repairs that share a state directory exclude each other by its log, so only they may share this name.
+        let place = format!("{id} {name:?} {:?}", state_folder());
+        Self { name, id, lock_name: format!("{:.8}", sha256_hex(place)) }
     }
 
     /// What the planner checks of this host. The secrets are read now.
@@ -45,6 +50,7 @@ impl LocalHost {
         Workstation {
             namesakes: spec.names().into_iter().filter(|node| is_local_host(self.name.as_deref(), node)).collect(),
             machine_id: Some(self.id.clone()).filter(|id| !id.is_empty()),
+            lock_name: self.lock_name.clone(),
             unreadable_secrets: spec.secrets().filter_map(unreadable).collect(),
         }
     }
@@ -102,8 +108,11 @@ mod tests {
         let machine = Machine { id: "1f".to_owned(), ..Machine::default() };
         let facts = Facts { nodes: vec![Probe::Absent, Probe::Read(Box::new(machine))], ..Facts::default() };
         let refused = |name: &str, id: &str| {
-            let plan =
-                LocalHost { name: Some(name.to_owned()), id: id.to_owned() }.plan(&Request::default(), &spec, &facts);
+            let plan = LocalHost { name: Some(name.to_owned()), id: id.to_owned(), ..LocalHost::default() }.plan(
+                &Request::default(),
+                &spec,
+                &facts,
+            );
             plan.checks.into_iter().filter(|check| check.level == Level::Refused).find_map(|check| check.node)
         };
         assert_eq!(refused(&spec.nodes[0].name, "2e").as_ref(), Some(&spec.nodes[0].name));

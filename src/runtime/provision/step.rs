@@ -85,8 +85,9 @@ async fn change(
 
 /// The standard input of a job.
 async fn input(connections: &Connections, job: &Job) -> Result<Vec<u8>, String> {
-    if let Job::Carry { from, path, .. } = job {
-        return connections.query(*from, &tool_path("cat").arg(path), FETCH_TIMEOUT).await;
+    if let Job::Carry { from, path, sum, .. } = job {
+        let content = connections.query(*from, &tool_path("cat").arg(path), FETCH_TIMEOUT).await?;
+        return Ok([sum.as_bytes(), b"\n", &content].concat());
     }
     if let Job::Fetch { from, argv, .. } = job {
         let argv = tool_path(argv.program()).args(argv.arguments().iter().cloned());

@@ -10,28 +10,36 @@ use std::sync::Arc;
 
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::sync::watch;
+use tokio::task::JoinHandle;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 
 use super::completion::{RunningCluster, as_adopted};
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
 use super::local_host::set_typed_password;
+use super::repair_run::completion_undo;
 use super::survey::{list_machines, survey};
-use super::{Access, Connections, LocalHost, Log, Purpose, TestRun, TestView, TestedCluster};
+use super::{
+    Access, Connections, LocalHost, Log, Purpose, RepairEnd, RepairOperator, RepairRun, TestRun, TestView,
+    TestedCluster,
+};
 use crate::app::event::FaultOffer;
 use crate::cli::Options;
+use crate::edit::action_record::RecordedUndo;
 use crate::error::UserError;
+use crate::model::tools::run_mark::RunKind;
 use crate::provision::draft::Draft;
 use crate::provision::failover_test::TestPart;
 use crate::provision::first_login::ListFailure;
 use crate::provision::platforms::ListedMachine;
 use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
-use crate::provision::{ApplyOrder, PlanState, Request, Task, plan_erasing};
+use crate::provision::{ApplyOrder, PlanState, Request, SessionStage, Task, plan_erasing};
 use crate::report::failover_test::failover_test_text;
 use crate::report::overview_text;
 use crate::runtime::select::HostPaths;
 use crate::runtime::state::StateDir;
+use crate::runtime::stream::print_notice;
 use crate::runtime::{Clock, user_file};
 use crate::secrets::{Exception, Outgoing};
 use crate::steps::Cancel;
@@ -96,7 +104,12 @@ pub struct EffectRunner {
     backend: Backend,
     clock: Clock,
     connections: Option<Arc<Connections>>,
-    log: Option<Log>,
+    log: Option<Arc<Log>>,
+    /// `None`: the wizard completes no real cluster.
+    operator: Option<RepairOperator>,
+    /// The run of that completion, and the tasks that end its earlier runs.
+    repair: Option<Arc<RepairRun>>,
+    repair_ends: Vec<JoinHandle<RepairEnd>>,
     faults: Vec<FaultOffer>,
     events: UnboundedSender<LoopEvent>,
     receiver: UnboundedReceiver<LoopEvent>,
@@ -125,6 +138,11 @@ impl EffectRunner {
         Self { connections: Some(connections), ..self }
     }
 
+    /// Lets it take the lock of that cluster, and record its changes.
+    pub(crate) fn operated_by(self, operator: RepairOperator) -> Self {
+        Self { operator: Some(operator), ..self }
+    }
+
     /// The wizard that completes the simulated cluster of the classic tutorial, and its performer.
     pub async fn completing_demo(clock: Clock) -> Result<(Wizard, Self), UserError> {
         let (demo, connections) = Demo::made_by_hand(clock);
@@ -144,6 +162,9 @@ impl EffectRunner {
             clock,
             connections: None,
             log: None,
+            operator: None,
+            repair: None,
+            repair_ends: Vec::new(),
             faults: Vec::new(),
             events,
             receiver,
@@ -162,7 +183,9 @@ impl EffectRunner {
         }
         let mut next = Some(first);
         while let Some(event) = next {
-            for effect in wizard.handle(event, self.clock.now()) {
+            let effects = wizard.handle(event, self.clock.now());
+            self.end_repair(wizard);
+            for effect in effects {
                 if let Some(ending) = self.perform(effect, wizard) {
                     return Some(ending);
                 }
@@ -226,7 +249,7 @@ impl EffectRunner {
                     Err(error) => self.send(failed(&error)),
                 }
             }
-            WizardEffect::Run(order) => self.run(order),
+            WizardEffect::Run(order) => self.run(order, wizard),
             WizardEffect::Save { text, overwrite } => {
                 if let Backend::Real(files) = &mut self.backend
                     && let Some(event) = save(files, text, overwrite)
@@ -315,33 +338,53 @@ impl EffectRunner {
     }
 
     /// Carries out an order of the run.
-    fn run(&mut self, order: ApplyOrder) {
-        let Some(connections) = &self.connections else { return };
-        match &mut self.backend {
-            Backend::Simulated(Some(demo)) => demo.is_used = true,
-            Backend::Simulated(None) => {}
-            Backend::Real(files) => {
-                if self.log.is_none()
-                    && let (ApplyOrder::Run { tag, step, .. }, Some(spec)) = (&order, connections.spec())
-                {
-                    match Log::of(&spec.name, &files.folder, self.clock) {
-                        Ok(log) => self.log = Some(log),
-                        Err(error) => {
-                            let output = format!("{}; {}", error.what, error.hint).into_bytes();
-                            let (tag, description) = (*tag, step.description.clone());
-                            let (took, exit) = (Duration::ZERO, Exit::Code(1));
-                            let ended = driver::DriverEvent::Ended { tag, description, took, exit, output };
-                            let _ = self.events.send(ended.into());
-                            return;
-                        }
-                    }
-                }
+    fn run(&mut self, order: ApplyOrder, wizard: &Wizard) {
+        let Some(connections) = self.connections.clone() else { return };
+        if let Backend::Simulated(Some(demo)) = &mut self.backend {
+            demo.is_used = true;
+        }
+        if let ApplyOrder::Run { tag, step, .. } = &order {
+            if let Err(error) = self.begin_run(&connections, wizard) {
+                let output = format!("{}; {}", error.what, error.hint).into_bytes();
+                let (tag, description) = (*tag, step.description.clone());
+                let (took, exit) = (Duration::ZERO, Exit::Code(1));
+                let ended = driver::DriverEvent::Ended { tag, description, took, exit, output };
+                let _ = self.events.send(ended.into());
+                return;
+            }
+            if let Some(log) = &self.log {
+                log_start(step, log);
             }
         }
-        if let (ApplyOrder::Run { step, .. }, Some(log)) = (&order, &self.log) {
-            log_start(step, log);
+        perform(order, &connections, self.repair.clone(), self.clock, self.events.clone());
+    }
+
+    /// Opens the log before the first step on real machines.
+    fn begin_run(&mut self, connections: &Arc<Connections>, wizard: &Wizard) -> Result<(), UserError> {
+        let (Backend::Real(files), None, Some(session)) = (&self.backend, &self.log, wizard.session()) else {
+            return Ok(());
+        };
+        let Some(operator) = self.operator.clone() else {
+            self.log = Some(Arc::new(Log::of(&session.spec().name, &files.folder, self.clock)?));
+            return Ok(());
+        };
+        let repair = RepairRun::new(operator, RunKind::Completion, None, session, Arc::clone(connections), self.clock)?;
+        self.log = Some(repair.log());
+        self.repair = Some(Arc::new(repair));
+        Ok(())
+    }
+
+    /// Gives up the lock as soon as the steps of a completion have ended: the page with the result can stay open for hours.
+    fn end_repair(&mut self, wizard: &Wizard) {
+        let session = wizard.session();
+        if session.is_some_and(|session| session.stage() == SessionStage::Applying) {
+            return;
         }
-        perform(order, connections, self.clock, self.events.clone());
+        let Some(repair) = self.repair.take() else { return };
+        self.log = None;
+        let outcome = session.and_then(|session| session.apply().outcome()).cloned();
+        let undo = completion_undo(wizard.begun_changes());
+        self.repair_ends.push(spawn_task(async move { repair.finish(outcome.as_ref(), undo).await }));
     }
 
     /// Starts the failover test of the cluster that was made.
@@ -359,7 +402,12 @@ impl EffectRunner {
             Backend::Simulated(_) => None,
         };
         let tested = Rc::clone(&self.tested);
+        let repair_ends = core::mem::take(&mut self.repair_ends);
         Some(Box::pin(async move {
+            let last_words = last_words(repair_ends).await;
+            if !last_words.is_empty() {
+                return format!("not started, because of the completion:\n{}", last_words.join("\n"));
+            }
             if spec.completion().is_some() {
                 match as_adopted(&connections).await {
                     Some(adopted) => (spec, connections) = adopted,
@@ -408,7 +456,7 @@ impl EffectRunner {
             LoopEvent::Machines(driver::DriverEvent::Output(tag, bytes)) => WizardEvent::Said(tag, bytes),
             LoopEvent::Machines(driver::DriverEvent::Ended { tag, description, took, exit, output }) => {
                 let result = driver::result_line(&description, took, &exit);
-                let last = log_output(&output, &result, self.log.as_ref()).to_string();
+                let last = log_output(&output, &result, self.log.as_deref()).to_string();
                 WizardEvent::Ended { tag, exit, result, last }
             }
         }
@@ -426,10 +474,27 @@ impl EffectRunner {
     }
 
     pub(super) async fn close(&mut self) {
+        let mut words = last_words(core::mem::take(&mut self.repair_ends)).await;
+        if let Some(repair) = self.repair.take() {
+            let undo = RecordedUndo::Impossible("hatui ended while its steps were running".to_owned());
+            words.extend(repair.finish(None, undo).await.last_words);
+        }
+        for line in words {
+            print_notice(&line);
+        }
         if let Some(connections) = self.connections.take() {
             connections.close().await;
         }
     }
+}
+
+/// Waits until the runs of a completion have ended.
+async fn last_words(ends: Vec<JoinHandle<RepairEnd>>) -> Vec<String> {
+    let mut words = Vec::new();
+    for end in ends {
+        words.extend(end.await.unwrap_or_default().last_words);
+    }
+    words
 }
 
 /// An error in one line.

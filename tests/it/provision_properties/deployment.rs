@@ -215,9 +215,9 @@ impl Deployment {
                 (Exit::Code(0), output) => output,
                 (exit, output) => return (exit, String::from_utf8_lossy(&output).into_owned()),
             },
-            Job::Carry { from, path, .. } => {
+            Job::Carry { from, path, sum, .. } => {
                 match self.world.run(&self.machine_name(*from), &Argv::new("cat").arg(path), b"") {
-                    (Exit::Code(0), output) => output,
+                    (Exit::Code(0), output) => [sum.as_bytes(), b"\n", &output].concat(),
                     (exit, output) => return (exit, String::from_utf8_lossy(&output).into_owned()),
                 }
             }

@@ -8,6 +8,8 @@ use hatui_sim::machines::SimulatedMachines;
 use proptest::prelude::*;
 use proptest::sample::select;
 
+mod fencing_test;
+
 use super::completion::{machines, read, run};
 use super::deployment::{Deployment, End, Interruption, Task};
 use super::repairs::{assert_refused, completed, run_through};
@@ -15,11 +17,11 @@ use super::{cases, interruption, provision_fixtures};
 
 const FIRST: &str = "ha-node-1";
 const SECOND: &str = "ha-node-2";
-const PACKAGES: [&str; 7] =
+pub(super) const PACKAGES: [&str; 7] =
     ["pacemaker", "crmsh", "drbd-utils", "nginx", "fence-agents", "psmisc", "pacemaker-cli-utils"];
 
 /// More than a rebuild has.
-const STEPS: usize = 36;
+const STEPS: usize = 40;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Circumstance {
@@ -51,18 +53,18 @@ const ALL: [Circumstance; 9] = {
     ]
 };
 
-fn confirmed(node: &str) -> NodeRebuild {
+pub(super) fn confirmed(node: &str) -> NodeRebuild {
     NodeRebuild { node: node.to_owned(), is_old_machine_gone: true, accepts_untested_fencing: false }
 }
 
-fn deploy(mut world: SimulatedMachines, rebuild: NodeRebuild, order: u64) -> Deployment {
+pub(super) fn deploy(mut world: SimulatedMachines, rebuild: NodeRebuild, order: u64) -> Deployment {
     let keys = provision_fixtures::facts([Machine::default(), Machine::default()]).fresh;
     let mut deployment = Deployment::new(rebuild.describe(&read(&mut world)).unwrap(), world, keys, order);
     deployment.task = Task::Repair(Repair::Node(rebuild));
     deployment
 }
 
-fn reinstalled(packages: &[&str]) -> SimulatedMachines {
+pub(super) fn reinstalled(packages: &[&str]) -> SimulatedMachines {
     let mut world = completed();
     world.reinstall(SECOND, packages);
     run(&mut world, SECOND, "systemctl disable --now nginx");

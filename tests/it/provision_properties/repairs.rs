@@ -15,6 +15,7 @@ use super::completion::{Site, machines, read, run};
 use super::deployment::{Deployment, End, Interruption, Task};
 use super::{START, cases, interruption, provision_fixtures, repair};
 
+mod locks;
 mod others;
 
 const COROSYNC: &str = "/etc/corosync/corosync.conf";

@@ -90,6 +90,8 @@ impl ChangeResult {
 pub enum RecordedUndo {
     /// A command of hatui. It is parsed and planned like a typed one, so nothing stored is ever run as it is.
     Command(String),
+    /// A command of hatui that only a shell takes. The list prints it, and never runs it.
+    ShellCommand(String),
     /// What to do by hand.
     Advice(String),
     /// Why there is none.

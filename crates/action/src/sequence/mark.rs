@@ -6,8 +6,7 @@
 use core::time::Duration;
 
 use super::surprise::Surprise;
-use crate::model::tools::cib::CibXml;
-use crate::model::tools::run_mark::{RUN_MARK, RunMark, RunTurn};
+use crate::model::tools::run_mark::{EXISTS, NO_SUCH_ELEMENT, RunMark, RunTurn};
 use crate::model::{NodeName, Text, fix, shell};
 use crate::situation::Situation;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
@@ -20,10 +19,6 @@ const PAUSE: Duration = Duration::from_secs(1);
 
 /// How long the nodes may take to report a write.
 const REPORT_TIME: Duration = Duration::from_secs(5);
-
-/// The exit codes of `cibadmin`.
-const NO_SUCH_ELEMENT: u8 = 105;
-const EXISTS: u8 = 108;
 
 /// A command for a node. Its end goes to [`MarkKeeper::ended`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -85,23 +80,11 @@ pub fn refusal(mark: &RunMark, situation: Situation<'_>) -> Surprise {
 
 impl MarkWrite {
     fn argv(&self) -> Argv {
-        let pair = |mark: &RunMark| {
-            let pair = CibXml::with_id("nvpair", &format!("{RUN_MARK}-{}", mark.id));
-            pair.attribute("name", RUN_MARK).attribute("value", &mark.to_string())
-        };
-        let write = |verb: &str, xml: CibXml| {
-            Argv::new("cibadmin").args([verb, "--scope", "crm_config", "--xml-text", &xml.into_line()])
-        };
-        let delete = |test: &str| {
-            Argv::new("cibadmin").args(["--delete", "--xpath", &format!("//cluster_property_set[{test}]")])
-        };
         match self {
-            Self::Create(mark) => {
-                write("--create", CibXml::with_id("cluster_property_set", RUN_MARK).child(pair(mark)))
-            }
-            Self::Modify(mark) => write("--modify", pair(mark)),
-            Self::Delete(id) => delete(&format!("nvpair/@id='{RUN_MARK}-{id}'")),
-            Self::Sweep => delete(&format!("@id='{RUN_MARK}' and not(nvpair)")),
+            Self::Create(mark) => mark.creation(),
+            Self::Modify(mark) => mark.modification(),
+            Self::Delete(id) => RunMark::deletion(id),
+            Self::Sweep => RunMark::sweep(),
         }
     }
 }
@@ -237,10 +220,9 @@ impl MarkKeeper {
             (MarkWrite::Modify(_), Exit::Code(NO_SUCH_ELEMENT)) => {
                 self.conflict = match core::mem::replace(&mut self.own, OwnMark::Absent) {
                     OwnMark::Set(_) => Some(Surprise::new("another hatui has taken over this run, or ended it")),
-                    OwnMark::Possible { exists: true } => Some(
-                        Surprise::new("another drill or rolling run has begun")
-                            .help(fix![shell!["status"], " names it"]),
-                    ),
+                    OwnMark::Possible { exists: true } => {
+                        Some(Surprise::new("another run has begun").help(fix![shell!["status"], " names it"]))
+                    }
                     OwnMark::Possible { exists: false } | OwnMark::Absent | OwnMark::Blocked => None,
                 };
                 self.trouble = trouble.filter(|_| self.conflict.is_none());

@@ -31,7 +31,7 @@ pub(crate) fn page(session: &Session, width: usize) -> Page {
         let result = result_suffix(row.result);
         let title = cut(&row.title, width.saturating_sub(indent + result.columns()));
         page.verbatim(start.and(if is_selected { Tone::Title } else { Tone::Plain }, title).joined(result));
-        page.verbatim(Line::plain(" ".repeat(indent)).joined(undo_line(row, |_| undo_title(row))));
+        page.verbatim(Line::plain(" ".repeat(indent)).joined(undo_line(row, |command| undo_title(row, command))));
     }
     if let Some(note) = closing_note(session) {
         page.put(note);
@@ -43,10 +43,11 @@ pub(crate) fn page(session: &Session, width: usize) -> Page {
     Page { title: "changes".to_owned(), lines, fixed, keys }
 }
 
-fn undo_title(row: &ListedChange) -> String {
+fn undo_title(row: &ListedChange, command: &str) -> String {
     match &row.start {
         Some(UndoStart::Action(intent)) => intent.title(),
-        _ => "revert this edit".to_owned(),
+        Some(UndoStart::Edit) => "revert this edit".to_owned(),
+        None => format!("in a shell: hatui {command}"),
     }
 }
 

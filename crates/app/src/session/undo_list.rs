@@ -160,6 +160,7 @@ impl ChangeSources<'_> {
                 }
                 Err(error) => UndoWay::No(error.to_string().into()),
             },
+            RecordedUndo::ShellCommand(command) => UndoWay::Command(Text::new(command)),
             RecordedUndo::Advice(advice) => UndoWay::Advice(Text::new(advice)),
             RecordedUndo::Impossible(why) => UndoWay::No(Text::new(why)),
             RecordedUndo::Edit => UndoWay::No(Text::new(NOT_MADE)),

@@ -10,8 +10,8 @@ use ipnet::IpNet;
 use super::firewalld::Zones;
 use super::{
     Address, AptSource, CarriedFile, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DrbdCopy, File, FileRights,
-    Host, HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PathContent, ResourceFailures,
-    Selinux, Unit,
+    Host, HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PastFencing, PathContent,
+    ResourceFailures, Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
@@ -409,6 +409,9 @@ impl Machine {
                     payload(frame).iter().flat_map(|text| text.lines()).filter_map(corosync_value).collect();
             }
             "corosync-key" => self.corosync_key = Some(text(frame, "sum")),
+            "fenced" => {
+                self.fencings.insert(PastFencing { target: text(frame, "target"), completed: text(frame, "at") });
+            }
             "carried" => self.carried.extend(carried_file(frame).map(|file| (line(frame), file))),
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),

@@ -152,6 +152,12 @@ impl<'a> Planner<'a> {
         self.check(Level::Refused, Some(&self.spec.nodes[node_index].name), what, fix);
     }
 
+    /// Refuses the plan for lack of the confirmation that `fix` names. A preview only shows it.
+    pub(super) fn demand_confirmation(&mut self, node: Option<&str>, what: impl Into<String>, fix: String) {
+        let level = if self.request.is_preview { Level::Warning } else { Level::Refused };
+        self.check(level, node, what, fix);
+    }
+
     pub(super) fn warn_of_unknown_downtime(&mut self, why: &str) {
         self.builder.warn_of_unknown_downtime(format!("downtime unknown: {why}"));
     }

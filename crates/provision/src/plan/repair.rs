@@ -1,6 +1,6 @@
 //! Single changes of a running cluster, whoever has built it: the token of Corosync, a new disk, and a new machine for a node.
 //!
-//! They need no cluster file, and leave no marker: files, values in force and metadata show how far a run has come.
+//! They need no cluster file: files, values in force and metadata show how far a run has come.
 
 mod disk;
 mod node;
@@ -8,14 +8,14 @@ mod token;
 
 pub use super::in_force::CorosyncReport;
 pub use disk::DiskReplacement;
-pub use node::NodeRebuild;
+pub use node::{DeviceSighting, NodeRebuild};
 pub use token::{Consensus, TokenChange, TokenRestore};
 
-use super::{Level, Planner, checks};
+use super::{Level, Planner, checks, lock};
 use crate::completion::describe_for_completion;
 use crate::draft::Draft;
 use crate::inventory::{Gap, UnknownFact};
-use crate::model::tools::run_mark::RUN_MARK;
+use crate::model::tools::run_mark::RunKind;
 use crate::{EndedStep, Facts, adoption_obstacle};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,6 +24,8 @@ pub enum Repair {
     RestoreToken(TokenRestore),
     Disk(DiskReplacement),
     Node(NodeRebuild),
+    /// Stores what the failed test of a rebuild has shown.
+    NoteDevice(DeviceSighting),
 }
 
 impl Repair {
@@ -31,7 +33,25 @@ impl Repair {
     pub fn after_failure(&self, facts: &Facts, steps: &[EndedStep]) -> Option<Self> {
         match self {
             Self::Token(change) => TokenRestore::after(change, facts, steps).map(Self::RestoreToken),
-            Self::RestoreToken(_) | Self::Disk(_) | Self::Node(_) => None,
+            Self::Node(_) => DeviceSighting::after(steps.last()?).map(Self::NoteDevice),
+            Self::RestoreToken(_) | Self::Disk(_) | Self::NoteDevice(_) => None,
+        }
+    }
+
+    /// The kind of its lock.
+    pub fn kind(&self) -> RunKind {
+        match self {
+            Self::Token(_) | Self::RestoreToken(_) => RunKind::Token,
+            Self::Disk(_) => RunKind::Disk,
+            Self::Node(_) | Self::NoteDevice(_) => RunKind::Rebuild,
+        }
+    }
+
+    /// The node that it works on; `None`: all.
+    pub fn node(&self) -> Option<&str> {
+        match self {
+            Self::Disk(DiskReplacement { node, .. }) | Self::Node(NodeRebuild { node, .. }) => Some(node),
+            Self::Token(_) | Self::RestoreToken(_) | Self::NoteDevice(_) => None,
         }
     }
 }
@@ -46,22 +66,27 @@ pub(super) fn steps(planner: &mut Planner<'_>, repair: &Repair) {
         Repair::Token(change) => token::change(planner, change),
         Repair::RestoreToken(restore) => token::restore(planner, restore),
         Repair::Node(rebuild) => node::rebuild(planner, rebuild),
+        Repair::NoteDevice(sighting) => sighting.store(planner),
         Repair::Disk(replacement) => disk::replace(planner, replacement),
     }
 }
 
 /// Returns whether all nodes were read, and are one cluster in which nothing else is at work.
-fn check_cluster(planner: &mut Planner<'_>) -> bool {
+fn check_cluster(planner: &mut Planner<'_>, kind: RunKind) -> bool {
     if !checks::check_readable(planner) {
         return false;
     }
     if let Some((what, fix)) = adoption_obstacle(planner.facts) {
         planner.check(Level::Refused, None, what, fix);
-    } else if planner.inventory.survival().is_some()
-        || planner.cib().root().is_some_and(|cib| cib.option(RUN_MARK).is_some())
-    {
-        let what = "a drill, a rolling run or `cluster survive` has not ended";
-        planner.check(Level::Refused, None, what, "end that first; hatui status shows how");
+    } else if planner.inventory.survival().is_some() {
+        planner.check(
+            Level::Refused,
+            None,
+            "`cluster survive` has not ended",
+            "end that first; hatui status shows how",
+        );
+    } else {
+        lock::check(planner, kind);
     }
     !planner.is_refused()
 }

@@ -15,6 +15,10 @@ pub struct Request {
     pub workstation: Option<Workstation>,
     /// What the scheduler of an adopted cluster would do if a node were lost.
     pub node_losses: Vec<Check>,
+    /// The id of the run of which the operator has stated that it has stopped or died.
+    pub beside_run: Option<String>,
+    /// Whether the plan is only shown, and so needs no confirmation yet.
+    pub is_preview: bool,
 }
 
 /// What the plan is for.

@@ -174,6 +174,13 @@ pub(super) fn await_resync(planner: &mut Planner<'_>, node_index: usize, name: &
     planner.step(MachineId::Node(node_index), format!("wait for the resync of {name}"), job, seconds)
 }
 
+impl super::Step {
+    /// Whether it is the wait of [`await_resync`].
+    pub fn awaits_resync(&self) -> bool {
+        matches!(&self.job, Job::Await(_, argv) if argv.arguments().iter().any(|argument| argument == IS_SYNCED))
+    }
+}
+
 /// The bytes of a disk that internal metadata leaves: it has 36 KiB, and for each peer a bit for each 4 KiB, in words of 64 bits.
 pub(super) fn capacity(disk_size: u64, peers: u8) -> u64 {
     const BLOCK: u64 = 4096;

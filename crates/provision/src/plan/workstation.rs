@@ -13,6 +13,8 @@ pub struct Workstation {
     pub namesakes: Vec<String>,
     /// Its machine id; `None`: unknown.
     pub machine_id: Option<String>,
+    /// What the id of each lock begins with that a repair takes from here.
+    pub lock_name: String,
     /// The secrets of the cluster file that cannot be read here, each with the reason.
     pub unreadable_secrets: BTreeMap<Secret, String>,
 }

@@ -4,10 +4,11 @@ use std::net::IpAddr;
 use std::thread::sleep;
 use std::time::Duration;
 
-use hatui_base::wire::{Argv, Stamp};
+use hatui_base::wire::{Argv, Stamp, sha256_hex};
 use hatui_provision::spec::{Service, Spec, Value};
 use hatui_provision::{
-    ExpectedDisk, Facts, Input, Job, Machine, Probe, Unit, facts_argv, host_argv, plan, read_host, read_machine,
+    ExpectedDisk, Facts, FileRights, Input, Job, Machine, MachineId, Probe, Unit, facts_argv, host_argv, plan,
+    read_host, read_machine,
 };
 use hatui_test_harness::{Sandbox, require_command};
 use ipnet::IpNet;
@@ -77,6 +78,37 @@ fn amended_file_keeps_its_other_lines_its_mode_and_its_original() {
         sandbox.shell("cd /etc; stat -c '%a %n' own* link link.*"),
         "640 own\n777 link\n640 link.before-hatui\n"
     );
+}
+
+#[test]
+fn carried_file_must_have_its_checksum() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let rights = FileRights { mode: 0o600, owner: "root:root".to_owned() };
+    let (from, path, sum) = (MachineId::Node(0), "/etc/key".to_owned(), sha256_hex("right"));
+    let job = Job::Carry { from, path, sum: sum.clone(), rights: rights.clone(), folder_rights: rights };
+    sandbox.shell("printf old >/etc/key");
+
+    assert_eq!(sandbox.step(&job, &format!("{sum}\nwrong")).0, Some(76));
+    assert_eq!(sandbox.shell("cat /etc/key*"), "old");
+    assert_eq!(sandbox.step(&job, &format!("{sum}\nright")), DONE);
+    assert_eq!(sandbox.shell("cat /etc/key /etc/key.before-hatui"), "rightold");
+}
+
+#[test]
+fn node_reports_the_key_and_the_names_that_a_reload_would_read() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    sandbox.shell("mkdir -p /etc/corosync; cd /etc/corosync; printf usual >authkey; printf named >'my key'");
+    for (lines, key) in
+        [("", "usual"), ("key: inline", "inline"), ("key: inline\\r\\n  keyfile: /etc/corosync/my key", "named")]
+    {
+        let text = format!("totem {{\\r\\n  {lines}\\r\\n}}\\r\\nnode {{\\r\\n  ring1_addr: localhost\\r\\n}}\\r\\n");
+        sandbox.shell(&format!("printf '{text}' >/etc/corosync/corosync.conf"));
+        let machine = sandbox.facts();
+        assert_eq!(machine.corosync_key, Some(sha256_hex(key)), "{lines}");
+        assert!(machine.names["localhost"].iter().any(IpAddr::is_loopback));
+        assert_eq!(sandbox.step(&run(&["has_corosync_key"]), &sha256_hex(key)), DONE);
+        assert_eq!(sandbox.step(&run(&["has_corosync_key"]), &sha256_hex("other")).0, Some(76));
+    }
 }
 
 #[test]
@@ -232,6 +264,19 @@ fn a_failed_start_is_reported_unless_the_resource_runs() {
     let (start, stopped) = ("s/monitor_3000/start_0/", "s/ active=.true./ /");
     assert_eq!([failed(start), failed(stopped)].concat(), [""; 0]);
     assert_eq!(failed(&format!("{start};{stopped}")), ["batch"]);
+}
+
+#[test]
+fn only_a_fencing_that_is_new_is_told() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let report = |edit: &str| {
+        let machine = with_status(&sandbox, "pacemaker-2.1.5-namespaces/drbd-crash-recovered/node-1", edit);
+        Facts { nodes: vec![Probe::Read(Box::new(machine))], ..Facts::default() }
+    };
+    let (before, after) = (report("/07:22:55Z/d"), report(""));
+    assert_eq!(after.fencings_since(&before), ["node-2 was fenced during this command"]);
+    assert!(after.fencings_since(&after).is_empty());
+    assert!(report("/07:22:55Z/s/reboot/on/").fencings_since(&before).is_empty(), "an unfencing is none");
 }
 
 #[test]

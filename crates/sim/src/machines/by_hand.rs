@@ -235,11 +235,21 @@ impl SimulatedMachines {
         CommandOutput::ok("", 1)
     }
 
+    fn node_id(&self, at: usize, node: &str) -> Option<&str> {
+        let nodes = self.machines[at].cib.as_ref()?.child("configuration")?.child("nodes")?;
+        nodes.children.iter().find(|entry| entry.get("uname") == Some(node)).map(Element::id)
+    }
+
+    pub(super) fn delete_node_attribute(&mut self, at: usize, node: &str, name: &str) -> CommandOutput {
+        let Some(id) = self.node_id(at, node) else {
+            return CommandOutput::failed(105, "Could not map name to a UUID\n");
+        };
+        let pair = Element::new("nvpair", &[("id", &format!("nodes-{id}-{name}"))]);
+        self.cibadmin(at, &["-D"], pair.to_string().as_bytes())
+    }
+
     pub(super) fn set_node_attribute(&mut self, at: usize, node: &str, name: &str, value: &str) -> CommandOutput {
-        let nodes = self.machines[at].cib.as_ref().and_then(|cib| cib.child("configuration")?.child("nodes"));
-        let Some(id) =
-            nodes.and_then(|all| all.children.iter().find(|own| own.get("uname") == Some(node))).map(Element::id)
-        else {
+        let Some(id) = self.node_id(at, node) else {
             return CommandOutput::failed(105, "Could not map name to a UUID\n");
         };
         let pair = Element::new("nvpair", &[("id", &format!("nodes-{id}-{name}")), ("name", name), ("value", value)]);

@@ -333,6 +333,9 @@ impl SimulatedMachines {
             return CommandOutput::failed(102, "Could not connect to the CIB: Transport endpoint is not connected\n");
         };
         if let Some(path) = args.iter().position(|word| *word == "--xpath").and_then(|at| args.get(at + 1)) {
+            if let Some(test) = path.strip_prefix("//cluster_property_set[").filter(|_| has(["--delete", "-D"])) {
+                return self.delete_option_set(at, &old, test);
+            }
             return self.find_states(path, &online);
         }
         if has(["--query", "-Q"]) {
@@ -347,6 +350,11 @@ impl SimulatedMachines {
         let configuration = cib.child_mut("configuration");
         if has(["--delete", "-D"]) {
             delete(configuration, &update);
+        } else if args.starts_with(&["--create", "--scope", "crm_config"]) {
+            if old.find_id(update.id()).is_some() {
+                return CommandOutput::failed(108, "Call cib_create failed (-76): Name not unique on network\n");
+            }
+            configuration.child_mut("crm_config").children.push(update);
         } else if has(["--modify", "-M"]) && update.name == "primitive" {
             merge_in_place(configuration, &update);
         } else if !has(["--modify", "-M"]) || !has(["--allow-create", "-c"]) {
@@ -367,6 +375,23 @@ impl SimulatedMachines {
             self.share(&online, &cib);
         }
         CommandOutput::ok("", 1)
+    }
+
+    /// Deletes the set of options that passes the test `nvpair/@id='ID']`, or `@id='ID' and not(nvpair)]`.
+    fn delete_option_set(&mut self, at: usize, cib: &Element, test: &str) -> CommandOutput {
+        let id = test.split('\'').nth(1).unwrap_or_default();
+        let sets = cib.child("configuration").and_then(|all| all.child("crm_config"));
+        let found = sets.iter().flat_map(|sets| &sets.children).find(|set| {
+            if test.starts_with("nvpair/") {
+                set.find_id(id).is_some()
+            } else {
+                set.id() == id && set.children.is_empty()
+            }
+        });
+        match found {
+            Some(set) => self.cibadmin(at, &["-D"], set.to_string().as_bytes()),
+            None => CommandOutput::ok("", 1),
+        }
     }
 
     /// `crm_attribute` for a cluster option. It changes the pair with that name, whatever its id is, and refuses if there are two.

@@ -83,7 +83,11 @@ impl SimulatedMachines {
             ("write", [mode, path]) => self.write(at, mode, path, input),
             ("carry", [..]) if self.machines[at].is_full => CommandOutput::failed(1, "No space left on device\n"),
             ("carry", [mode, _, path, _, _]) => {
-                self.machines[at].put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), input);
+                let (expected, content) = input.split_at(input.len().min(65));
+                if expected.trim_ascii() != sum(content).as_bytes() {
+                    return CommandOutput::failed(76, format!("the copy does not have the checksum of {path}\n"));
+                }
+                self.machines[at].put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), content);
                 CommandOutput::ok("", 1)
             }
             ("remove", _) => {

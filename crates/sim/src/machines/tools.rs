@@ -34,6 +34,7 @@ impl SimulatedMachines {
             "crm_attribute" if let ["-N", node, "-n", name, "-v", value] = args => {
                 self.set_node_attribute(at, node, name, value)
             }
+            "crm_attribute" if let ["-N", node, "-n", name, "-D"] = args => self.delete_node_attribute(at, node, name),
             "crm_attribute" => self.crm_attribute(at, args),
             "corosync-quorumtool" if args == ["-v", "2"] => self.add_vote(at),
             "corosync-quorumtool" => self.quorum(at),
@@ -120,8 +121,15 @@ impl SimulatedMachines {
         let has = |option: &str| args.contains(&option);
         match name {
             "amend" if let [path, sum, ..] = args => self.machines[at].amend(path, sum, input),
-            "is_powered" => self.ask_device(at, if has("--on") { "on" } else { "status" }, input),
-            "await_power_off" => CommandOutput::failed(u8::from(self.ask_device(at, "status", input).code != 2), ""),
+            "is_powered" => {
+                let answer = self.ask_device(at, if has("--on") { "on" } else { "status" }, input);
+                CommandOutput { code: if answer.code == 2 { 3 } else { answer.code }, ..answer }
+            }
+            "await_power_off" => match self.ask_device(at, "status", input).code {
+                2 => CommandOutput::ok("", 1),
+                0 => CommandOutput::failed(3, "the device does not report the machine as off\n"),
+                _ => CommandOutput::failed(1, "no answer\n"),
+            },
             "shut_down_soon" => {
                 self.power_off(at);
                 CommandOutput::ok("", 1)

@@ -107,6 +107,11 @@ impl Wizard {
         }
     }
 
+    /// The change of the machines; `None`: the review has not begun.
+    pub fn session(&self) -> Option<&ProvisionSession> {
+        self.session.as_ref()
+    }
+
     /// How far the user has cancelled the run or its failover test.
     pub fn cancel(&self) -> Cancel {
         self.session.as_ref().map_or(Cancel::No, ProvisionSession::cancel)

@@ -131,7 +131,8 @@ impl Session {
                 }
             }
             (None, UndoWay::No(why)) => self.context.notify(format!("no undo: {why}")),
-            (None, UndoWay::Advice(way) | UndoWay::Command(way)) => self.context.notify(format!("undo by hand: {way}")),
+            (None, UndoWay::Advice(way)) => self.context.notify(format!("undo by hand: {way}")),
+            (None, UndoWay::Command(command)) => self.context.notify(format!("undo in a shell: hatui {command}")),
         }
     }
 }

@@ -18,7 +18,6 @@ use crate::model::tools::run_mark::{RUN_MARK, RunMark};
 use crate::model::values::fixes::Fix;
 use crate::model::values::ids::{CibVersion, NodeName, ResourceId};
 use crate::model::values::text::Text;
-use crate::model::values::units::joined;
 use crate::wire::{Argv, NodeKey, Stamp};
 
 impl Cluster {
@@ -178,17 +177,7 @@ impl Cluster {
 
     /// `a drill by root@desk, begun at 14:02, is working on ha-node-1`.
     pub fn describe_run(&self, mark: &RunMark, now: Stamp) -> String {
-        let begun = self
-            .audience()
-            .moment(mark.since, now)
-            .filter(|_| mark.since.secs() > 0)
-            .map(|moment| format!(", begun {moment},"));
-        let state = match (mark.has_stopped, joined(&mark.nodes, ", ")) {
-            (true, nodes) if nodes.is_empty() => "has stopped".to_owned(),
-            (true, nodes) => format!("has stopped at {nodes}"),
-            (false, nodes) if nodes.is_empty() => "has not ended".to_owned(),
-            (false, nodes) => format!("is working on {nodes}"),
-        };
-        format!("a {} by {}{} {state}", mark.noun(), mark.by, begun.unwrap_or_default())
+        let begun = self.audience().moment(mark.since, now).filter(|_| mark.since.secs() > 0);
+        mark.describe(begun.as_deref())
     }
 }

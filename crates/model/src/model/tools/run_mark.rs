@@ -1,17 +1,18 @@
-//! The mark of a drill or a rolling run: a cluster option that every workstation sees, and that never expires.
+//! The mark of a drill, a rolling run or a repair: a cluster option that every workstation sees, and that never expires.
 //!
 //! Its value is `version=1 kind=rolling id=… by=root@desk since=1767621600 nodes=ha-node-2 state=running turn=1767621660`. A drill
-//! adds `expects=fencing,cut` and `fails=nginx`, or some of these. It can gain keys.
+//! adds `expects=fencing,cut` and `fails=nginx`, or some of these. A repair has no turn, so it silences nothing. It can gain keys.
 
 use core::fmt;
 use core::time::Duration;
 
-use crate::model::values::fixes::{Fix, fix, own, shell};
+use crate::model::tools::cib::CibXml;
+use crate::model::values::fixes::{Fix, Remedy, argv, fix, own, shell};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::model::values::state_macros::states;
 use crate::model::values::text::Text;
 use crate::model::values::units::joined;
-use crate::wire::Stamp;
+use crate::wire::{Argv, Stamp};
 
 /// The name of the option, and the id of the set that has nothing else.
 pub const RUN_MARK: &str = "hatui-run";
@@ -21,6 +22,10 @@ pub const TURN_LIMIT: Duration = Duration::from_mins(30);
 
 /// From this length on, a service stays down, and its turn is no longer planned. The alert rule for a service waits as long.
 pub const LONGEST_PAUSE: Duration = Duration::from_mins(1);
+
+/// The exit codes of `cibadmin` for a write of the mark.
+pub const NO_SUCH_ELEMENT: u8 = 105;
+pub const EXISTS: u8 = 108;
 
 const VERSION: &str = "1";
 const FENCING: &str = "fencing";
@@ -33,6 +38,14 @@ states! {
         Drill = "drill",
         /// `hatui cluster rolling`.
         Rolling = "rolling",
+        /// `hatui corosync token`.
+        Token = "token",
+        /// `hatui drbd replace-disk`.
+        Disk = "replace-disk",
+        /// `hatui node rebuild`.
+        Rebuild = "rebuild",
+        /// `hatui provision complete`.
+        Completion = "complete",
     }
 }
 
@@ -41,7 +54,16 @@ impl RunKind {
         match self {
             Self::Drill => "drill",
             Self::Rolling => "rolling run",
+            Self::Token => "change of the token",
+            Self::Disk => "disk replacement",
+            Self::Rebuild => "rebuild",
+            Self::Completion => "completion",
         }
+    }
+
+    /// Whether it restores redundancy, so that no lock may keep it from running.
+    pub fn is_urgent(self) -> bool {
+        matches!(self, Self::Disk | Self::Rebuild)
     }
 }
 
@@ -120,6 +142,48 @@ impl RunMark {
         self.kind.map_or("run of another hatui version", RunKind::noun)
     }
 
+    /// Whether it is that of a repair, which takes no node away on purpose, and needs no mark to be continued.
+    pub fn is_repair(&self) -> bool {
+        self.kind.is_some_and(|kind| !matches!(kind, RunKind::Drill | RunKind::Rolling))
+    }
+
+    /// `a drill by root@desk, begun at 14:02, is working on ha-node-1`. `begun`: `at 14:02`.
+    pub fn describe(&self, begun: Option<&str>) -> String {
+        let begun = begun.map_or_default(|moment| format!(", begun {moment},"));
+        let state = match (self.has_stopped, joined(&self.nodes, ", ")) {
+            (true, nodes) if nodes.is_empty() => "has stopped".to_owned(),
+            (true, nodes) => format!("has stopped at {nodes}"),
+            (false, nodes) if nodes.is_empty() => "has not ended".to_owned(),
+            (false, nodes) => format!("is working on {nodes}"),
+        };
+        format!("a {} by {}{begun} {state}", self.noun(), self.by)
+    }
+
+    /// The command that sets it. Pacemaker creates the set of the mark only once, so of two runs one gets [`EXISTS`].
+    pub fn creation(&self) -> Argv {
+        write("--create", CibXml::with_id("cluster_property_set", RUN_MARK).child(self.pair()))
+    }
+
+    /// The command that updates it. It gets [`NO_SUCH_ELEMENT`] if the run was taken over or ended elsewhere.
+    pub fn modification(&self) -> Argv {
+        write("--modify", self.pair())
+    }
+
+    /// The command that deletes the mark with this id, and no other.
+    pub fn deletion(id: &str) -> Argv {
+        delete(&format!("nvpair/@id='{RUN_MARK}-{id}'"))
+    }
+
+    /// The command that deletes the set which is left if someone has deleted the mark as an option.
+    pub fn sweep() -> Argv {
+        delete(&format!("@id='{RUN_MARK}' and not(nvpair)"))
+    }
+
+    fn pair(&self) -> CibXml {
+        let pair = CibXml::with_id("nvpair", &format!("{RUN_MARK}-{}", self.id));
+        pair.attribute("name", RUN_MARK).attribute("value", &self.to_string())
+    }
+
     /// How to go on without the hatui that has set it.
     pub fn way_on(&self) -> Fix {
         let condition = if self.has_stopped { "" } else { "wait for its end; if its hatui has died, " };
@@ -132,9 +196,22 @@ impl RunMark {
                 ", or end it: ",
                 own!["cluster", "rolling", "--abandon"]
             ],
+            Some(RunKind::Token | RunKind::Disk | RunKind::Rebuild | RunKind::Completion) => fix![
+                condition,
+                "run its command again on that workstation, or remove its lock: ",
+                Remedy::Edit(argv!["property", "unset", RUN_MARK])
+            ],
             None => fix!["end it with that version, or: ", Fix::deletion("cluster_property_set", RUN_MARK)],
         }
     }
+}
+
+fn write(verb: &str, xml: CibXml) -> Argv {
+    Argv::new("cibadmin").args([verb, "--scope", "crm_config", "--xml-text", &xml.into_line()])
+}
+
+fn delete(test: &str) -> Argv {
+    Argv::new("cibadmin").args(["--delete", "--xpath", &format!("//cluster_property_set[{test}]")])
 }
 
 impl fmt::Display for RunMark {

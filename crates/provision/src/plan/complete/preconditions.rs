@@ -5,9 +5,9 @@ use crate::adoption_obstacle;
 use crate::inventory::{MachineInventory, unmanages};
 use crate::model::argv;
 use crate::model::tools::cib::{CibElement, parse_bool};
-use crate::model::tools::run_mark::RUN_MARK;
+use crate::model::tools::run_mark::RunKind;
 use crate::observe::setup::HANDOVER_SET;
-use crate::plan::{Level, Planner, checks, objections};
+use crate::plan::{Level, Planner, checks, lock, objections};
 
 /// Returns the configuration; `None`: nothing may be done.
 pub(super) fn check<'a>(planner: &mut Planner<'a>) -> Option<CibElement<'a>> {
@@ -47,10 +47,15 @@ fn check_configuration(planner: &mut Planner<'_>, cib: CibElement<'_>) {
         let what = "symmetric-cluster=false: only you can decide where new resources may run";
         planner.check(Level::Refused, None, what, "follow the fixes of hatui status by hand");
     }
-    if planner.inventory.survival().is_some() || cib.option(RUN_MARK).is_some() {
-        let what = "a drill, a rolling run or `cluster survive` has not ended";
-        planner.check(Level::Refused, None, what, "end that first; hatui status shows how");
+    if planner.inventory.survival().is_some() {
+        planner.check(
+            Level::Refused,
+            None,
+            "`cluster survive` has not ended",
+            "end that first; hatui status shows how",
+        );
     }
+    lock::check(planner, RunKind::Completion);
 }
 
 fn check_nodes(planner: &mut Planner<'_>) {

@@ -70,11 +70,12 @@ harm_of_copy() {
   done <"$copy.graph"
 }
 
-# Succeeds if the program that asks a fence device reports each plug as on.
+# Succeeds if the program that asks a fence device reports each plug as on. Exit code 3: it reports one as off.
 is_powered() { # COMMAND...
   local answers
   answers=$("$@") && ! grep -qv ' 0$' <<<"$answers" && return
   echo "the device does not report its node as on (node, device, exit code): ${answers:-no answer}"
+  ! grep -q ' 2$' <<<"$answers" || return 3
   return 1
 }
 

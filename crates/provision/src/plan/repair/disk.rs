@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use crate::inventory::{ConfiguredResource, MachineInventory, UnknownFact};
 use crate::model::argv;
+use crate::model::tools::run_mark::RunKind;
 use crate::model::units::joined;
 use crate::plan::forecast::{self, PlanReach};
 use crate::plan::storage::{await_resync, capacity};
@@ -44,7 +45,7 @@ fn refusal<T>(what: impl Into<String>, fix: impl Into<String>) -> Result<T, Refu
 pub(super) fn replace(planner: &mut Planner<'_>, DiskReplacement { resource, node }: &DiskReplacement) {
     planner.name_purpose(format!("fill the disk of {resource} on {node}"));
     planner.enter(Section::Storage);
-    if !super::check_cluster(planner) {
+    if !super::check_cluster(planner, RunKind::Disk) {
         return;
     }
     let Some(index) = planner.spec.nodes.iter().position(|own| own.name == *node) else {

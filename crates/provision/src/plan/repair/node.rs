@@ -5,11 +5,15 @@
 //! - **Fencing is proved before the join** (`fencing.rs`).
 //! - **It serves last.** The bans end when its copies are UpToDate, and only if that stops no service.
 //!
-//! Each attempt that has not come as far as the join proves the fencing again.
+//! A test of the fencing that has passed is stored until the rebuild ends (`passed_test.rs`).
 
 mod checks;
 mod fencing;
 mod files;
+mod passed_test;
+mod sighting;
+
+pub use sighting::DeviceSighting;
 
 use super::disk::{self, TargetCopy};
 use crate::inventory::{COROSYNC_CONF, ConfiguredResource, MachineInventory, UnknownFact};
@@ -141,6 +145,16 @@ impl<'a> Pair<'a> {
         })
     }
 
+    fn has_all_bans(&self) -> bool {
+        self.bans().len() >= self.services().count()
+    }
+
+    /// Whether an earlier attempt has worked on this installation of the target.
+    fn has_begun(&self) -> bool {
+        let sum = |node: &MachineInventory<'a>| node.report.files.get(COROSYNC_CONF).map(|file| &file.sum);
+        self.has_all_bans() && sum(self.target) == sum(self.survivor)
+    }
+
     fn bans(&self) -> Vec<&'a str> {
         let all = self.cib.all("rsc_location").into_iter();
         all.filter(|ban| ban.id().starts_with(REBUILD_BAN_PREFIX) && ban.get("node") == self.target_name)
@@ -186,6 +200,9 @@ pub(super) fn rebuild(planner: &mut Planner<'_>, rebuild: &NodeRebuild) {
     let mut bans: Vec<String> = pair.bans().into_iter().map(str::to_owned).collect();
     if !pair.has_joined() {
         planner.begin(Phase::System);
+        if !pair.has_begun() {
+            fencing::forget_old_machine(planner, &pair);
+        }
         bans = write_bans(planner, &pair);
         stop_stack(planner, &pair);
         files::copy(planner, &pair);
@@ -194,7 +211,9 @@ pub(super) fn rebuild(planner: &mut Planner<'_>, rebuild: &NodeRebuild) {
     }
     planner.begin(Phase::Cluster);
     planner.enter(Section::Storage);
-    join(planner, &pair, &copies);
+    if !join(planner, &pair, &copies) {
+        return;
+    }
     planner.begin(Phase::Service);
     planner.enter(Section::Service);
     finish(planner, &pair, &bans, &lacks);
@@ -278,7 +297,8 @@ fn stop_stack(planner: &mut Planner<'_>, pair: &Pair<'_>) {
     }
 }
 
-fn join(planner: &mut Planner<'_>, pair: &Pair<'_>, copies: &[TargetCopy<'_>]) {
+/// Returns whether the copies will be UpToDate.
+fn join(planner: &mut Planner<'_>, pair: &Pair<'_>, copies: &[TargetCopy<'_>]) -> bool {
     let (place, is_online) = (pair.on_target(), pair.has_joined() && pair.target.report.online.len() == 2);
     let waiting: Vec<_> = copies.iter().filter(|target| !target.copy.is_inconsistent()).collect();
     if !waiting.is_empty() {
@@ -308,6 +328,13 @@ fn join(planner: &mut Planner<'_>, pair: &Pair<'_>, copies: &[TargetCopy<'_>]) {
             25,
         );
     }
+    // A rolling run that has lost the node in its turn leaves it in standby.
+    let is_in_standby = pair.survivor.report.standby.iter().any(|node| node == pair.target_name);
+    if is_in_standby && waiting.iter().any(|target| pair.survivor.cib.manages(&target.file.name)) {
+        let fix = format!("{}; then run this command again", argv!["hatui", "node", "online", pair.target_name]);
+        planner.check(Level::Critical, Some(pair.target_name), "is in standby, so its resync cannot begin", fix);
+        return false;
+    }
     for target in waiting {
         // A node that has just joined starts what Pacemaker manages.
         if is_online || !pair.survivor.cib.manages(&target.file.name) {
@@ -317,6 +344,7 @@ fn join(planner: &mut Planner<'_>, pair: &Pair<'_>, copies: &[TargetCopy<'_>]) {
     for target in copies {
         disk::await_copy(planner, target);
     }
+    true
 }
 
 fn finish(planner: &mut Planner<'_>, pair: &Pair<'_>, bans: &[String], lacks: &[String]) {
@@ -327,6 +355,10 @@ fn finish(planner: &mut Planner<'_>, pair: &Pair<'_>, bans: &[String], lacks: &[
         .collect();
     if !units.is_empty() {
         planner.step(pair.on_target(), format!("start {} at boot", units.join(", ")), cluster::enable(&units), 2);
+    }
+    if lacks.is_empty() {
+        planner.barrier();
+        passed_test::delete_all(planner, pair, "remove the note about the test of");
     }
     if bans.is_empty() {
         return;

@@ -1,12 +1,16 @@
 # The commands of a reload of Corosync and of `hatui node rebuild`, for step.sh.
 # shellcheck shell=bash disable=SC2154 # common.sh sets the folder.
 
-# Writes standard input to a file of the owner. The file that it replaces is kept.
+# Writes standard input to a file of the owner. Its first line is the checksum of the rest. The file that it replaces is kept.
 # A folder that is missing gets the rights that it has on the peer: they can be all that protects a secret.
 carry() { # MODE USER:GROUP PATH FOLDER-MODE FOLDER-OWNER
-  local new=$3.hatui-new
-  { [ -d "${3%/*}" ] || { mkdir -p "${3%/*}" && chown -- "$5" "${3%/*}" && chmod "$4" "${3%/*}"; }; } && { [ ! -e "$3" ] || keep_original "$3"; } && (umask 077 && cat >"$new") && chown -- "$2" "$new" &&
-    chmod "$1" "$new" && sync "$new" && mv -fT "$new" "$3" && sync "${3%/*}" && return
+  local new=$3.hatui-new sum
+  read -r sum || return
+  [ -d "${3%/*}" ] || { mkdir -p "${3%/*}" && chown -- "$5" "${3%/*}" && chmod "$4" "${3%/*}"; } || return
+  (umask 077 && cat >"$new") || { rm -f "$new"; return 1; }
+  [[ $(sha256sum <"$new") = "$sum "* ]] || { rm -f "$new"; echo "the copy does not have the checksum that $3 had on the peer"; return 76; }
+  { [ ! -e "$3" ] || keep_original "$3"; } && chown -- "$2" "$new" && chmod "$1" "$new" && sync "$new" && mv -fT "$new" "$3" &&
+    sync "${3%/*}" && return
   rm -f "$new"
   return 1
 }
@@ -26,13 +30,14 @@ set_cib_aside() {
 # The step must end before the machine does.
 shut_down_soon() { systemd-run --quiet --on-active=3 --timer-property=AccuracySec=1s systemctl poweroff; }
 
-# Repeats the program that asks a fence device until that reports each plug as off.
+# Repeats the program that asks a fence device until that reports each plug as off. Exit code 3: it still reports one as on.
 await_power_off() { # SECONDS COMMAND...
   local end=$((SECONDS + $1)) orders answers
   IFS= read -r -d '' orders
   until answers=$(printf %s "$orders" | "${@:2}") && ! grep -qv ' 2$' <<<"$answers"; do
     if [ $SECONDS -ge $end ]; then
       echo "the device does not report the machine as off after its shutdown, so it selects another one: ${answers:-no answer}"
+      ! grep -q ' 0$' <<<"$answers" || return 3
       return 1
     fi
     sleep 3

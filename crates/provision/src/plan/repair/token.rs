@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use crate::inventory::{COROSYNC_CONF, ConfiguredResource, MachineInventory, UnknownFact};
+use crate::model::tools::run_mark::RunKind;
 use crate::plan::complete::text::{with_corosync_value, without_corosync_value};
 use crate::plan::fencing::{DRBD_TIMEOUT, POWER_OFF};
 use crate::plan::in_force::{CONSENSUS, NodeCorosync, RUNNING_TOKEN, TOKEN, TokenSettings, VERSION, number};
@@ -67,7 +68,9 @@ impl TokenChange {
 pub(super) fn change(planner: &mut Planner<'_>, change: &TokenChange) {
     planner.name_purpose(format!("set the token to {} ms", change.token));
     planner.enter(Section::Network);
-    if !super::check_cluster(planner) || !super::check_gaps(planner, |about| *about == UnknownFact::DrbdConfiguration) {
+    if !super::check_cluster(planner, RunKind::Token)
+        || !super::check_gaps(planner, |about| *about == UnknownFact::DrbdConfiguration)
+    {
         return;
     }
     let Some(nodes) = running_nodes(planner) else { return };
@@ -263,7 +266,7 @@ fn check_times(planner: &mut Planner<'_>, nodes: &[NodeCorosync<'_>], wanted: &T
     if wanted.running_token < highest && !change.allows_lower {
         let [old, new] = [highest, wanted.running_token].map(|token| setting_value(Duration::from_millis(token)));
         let what = format!("a node that stalls for {new} would be fenced; until now it may stall for {old}");
-        planner.check(Level::Refused, None, what, format!("add --confirm {}", TokenChange::LOWER));
+        planner.demand_confirmation(None, what, format!("add --confirm {}", TokenChange::LOWER));
     }
     if after > before {
         check_fencing(planner, after);

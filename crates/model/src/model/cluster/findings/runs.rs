@@ -19,7 +19,7 @@ use crate::wire::Stamp;
 pub(super) fn marked(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(mark) = context.cluster.run_mark() else { return Vec::new() };
     let finding = info(Rule::RunInProgress, Topic::Cluster, context.cluster.describe_run(&mark, context.now))
-        .meaning("No second drill or rolling run begins until it has ended")
+        .meaning("No other drill, rolling run or repair begins until it has ended")
         .help(mark.way_on().without_keys());
     let stored = context.cluster.option(RUN_MARK).map_or("", Text::as_str);
     vec![raise(context.with_status_evidence(finding, format!("{RUN_MARK}={stored}")))]
@@ -27,7 +27,9 @@ pub(super) fn marked(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 /// Replaces each fix that would bring back a node which the run has taken away.
 pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
-    let Some(mark) = context.cluster.run_mark().filter(|mark| !mark.nodes.is_empty()) else { return };
+    let Some(mark) = context.cluster.run_mark().filter(|mark| !mark.nodes.is_empty() && !mark.is_repair()) else {
+        return;
+    };
     for result in results {
         let RuleOutcome::Found(problem, _) = result else { continue };
         let (before, way_on) = (problem.steps.len(), way_on(&mark));

@@ -81,7 +81,7 @@ impl Cluster {
         }
         let Some(before) = self.dc.replace(name.clone()).filter(|before| *before != name) else { return };
         // A drill or a rolling run takes each node away in turn.
-        if self.run_mark().is_some_and(|mark| !mark.has_stopped) {
+        if self.run_mark().is_some_and(|mark| !mark.has_stopped && !mark.is_repair()) {
             return;
         }
         // A node that joins can be DC for some seconds of the election. If that repeats, it counts.

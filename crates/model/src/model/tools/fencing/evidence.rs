@@ -337,6 +337,13 @@ impl DeviceTarget {
         commands
     }
 
+    /// The command that ends a verification, because the node has another machine now. `None`: it has none, or that has ended a
+    /// refutation, which would count again.
+    pub fn end_of_verification(&self) -> Option<Argv> {
+        let command = argv!["crm_attribute", "-N", self.node, "-n", self.attribute(VERIFIED), "-D"];
+        (self.stored.verified.is_some() && self.stored.refutation.is_none()).then_some(command)
+    }
+
     pub fn describe(&self, sighting: Sighting) -> String {
         let Self { id, node, .. } = self;
         match sighting {
@@ -359,7 +366,7 @@ impl DeviceTarget {
     }
 
     /// The operator's word that it switches its node.
-    pub(crate) fn verification_by_hand(&self) -> Fix {
+    pub fn verification_by_hand(&self) -> Fix {
         let change = argv!["node", "attribute", self.node, format!("{}={}", self.attribute(VERIFIED), self.machine())];
         if self.stored.failed_call.is_some() {
             return Remedy::Edit(change.args([format!("{}=", self.attribute(FAILED))])).into();

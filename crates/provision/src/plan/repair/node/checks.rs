@@ -10,9 +10,9 @@ use crate::adopt::describe::is_same_node;
 use crate::inventory::is_default_cluster;
 use crate::model::cluster::findings::setup::Voting;
 use crate::model::tools::cib::CibElement;
-use crate::model::tools::run_mark::RUN_MARK;
+use crate::model::tools::run_mark::RunKind;
 use crate::model::{Version, argv};
-use crate::plan::{Level, Planner};
+use crate::plan::{Level, Planner, lock};
 
 const BY_HAND: &str = "on the new machine: install the peer's packages; copy its corosync.conf, authkey, /etc/drbd.d and the files of \
      the fencing; empty /var/lib/pacemaker/cib; test the fencing in both directions; drbdadm create-md all; systemctl start pacemaker";
@@ -70,14 +70,12 @@ fn check_survivor(planner: &mut Planner<'_>, pair: &Pair<'_>) {
             "name the new machine as NODE",
         );
     }
-    if pair.cib.option(RUN_MARK).is_some()
-        || pair.survivor.cib.has_unmanaged()
-        || pair.survivor.cib.stop_marks().stops_all
-    {
+    lock::check(planner, RunKind::Rebuild);
+    if pair.survivor.cib.has_unmanaged() || pair.survivor.cib.stop_marks().stops_all {
         planner.check(
             Level::Refused,
             None,
-            "a run, a maintenance or a stop of all services has not ended",
+            "a maintenance or a stop of all services has not ended",
             "end that first; hatui status shows how",
         );
     }
@@ -118,8 +116,7 @@ fn check_identity(planner: &mut Planner<'_>, pair: &Pair<'_>, rebuild: &NodeRebu
     let (machine, index, name) = (pair.target.report, pair.target_index, pair.target_name);
     if pair.has_joined() {
         // Only the bans show that an earlier run has proved the fencing, and has set the CIB aside.
-        let is_prepared = pair.bans().len() >= pair.services().count();
-        if machine.online.is_empty() && !is_prepared {
+        if machine.online.is_empty() && !pair.has_all_bans() {
             planner.refuse(
                 index,
                 "runs Corosync with its peer, but no rebuild has prepared it",
@@ -191,8 +188,8 @@ fn check_identity(planner: &mut Planner<'_>, pair: &Pair<'_>, rebuild: &NodeRebu
     }
     if !rebuild.is_old_machine_gone {
         let what = "the old machine has the same key and id: if it ever starts again, two machines claim this node";
-        planner.refuse(
-            index,
+        planner.demand_confirmation(
+            Some(name),
             what,
             format!("if it is gone for good, add --confirm {}", NodeRebuild::gone(&rebuild.node)),
         );

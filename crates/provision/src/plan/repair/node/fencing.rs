@@ -4,7 +4,7 @@
 
 use core::time::Duration;
 
-use super::{NodeRebuild, Pair};
+use super::{NodeRebuild, Pair, passed_test};
 use crate::model::NodeName;
 use crate::model::tools::fencing::evidence::{DeviceTarget, Sighting, SwitchOrder};
 use crate::model::tools::known_agents::KnownFenceAgent;
@@ -22,6 +22,19 @@ const LIMIT: Duration = Duration::from_mins(4);
 fn call(pair: &Pair<'_>, device: &DeviceTarget, order: SwitchOrder, program: Argv) -> Option<Job> {
     let command = switch_command(pair.cib.find(&device.id)?, &device.node, order, LIMIT)?;
     Some(Job::Run(program.args(command.as_slice()), Input::Hidden(command.payload().into())))
+}
+
+/// A device can still select the old machine, so what was seen of that machine must not vouch for the new one.
+pub(super) fn forget_old_machine(planner: &mut Planner<'_>, pair: &Pair<'_>) {
+    let setup = fence_setup(pair.cib);
+    for device in DeviceReader::new(pair.cib, &setup).targets(&NodeName::new(pair.target_name)) {
+        if let Some(command) = device.end_of_verification() {
+            let work = format!("forget that {} was verified for the old machine", device.id);
+            planner.step(pair.on_survivor(), work, Job::Run(command, Input::Empty), 1);
+        }
+    }
+    passed_test::delete_all(planner, pair, "forget an earlier rebuild's test of");
+    planner.barrier();
 }
 
 pub(super) fn prove(planner: &mut Planner<'_>, pair: &Pair<'_>, rebuild: &NodeRebuild) {
@@ -61,23 +74,32 @@ pub(super) fn prove(planner: &mut Planner<'_>, pair: &Pair<'_>, rebuild: &NodeRe
         if rebuild.accepts_untested_fencing {
             planner.check(Level::Warning, None, what, "");
         } else {
-            planner.check(
-                Level::Refused,
+            planner.demand_confirmation(
                 None,
                 what,
                 format!("if you have tested it, or accept that, add --confirm {}", NodeRebuild::UNTESTED_FENCING),
             );
         }
     }
-    if !own.is_empty() {
+    if own.iter().any(|device| !passed_test::is_stored(pair, device)) {
         test_by_shutdown(planner, pair, &mut own);
+    } else if !own.is_empty() {
+        planner.check(
+            Level::Note,
+            Some(pair.target_name),
+            "its fencing has passed the test earlier in this rebuild",
+            "",
+        );
     }
 }
 
 fn check_device(planner: &mut Planner<'_>, pair: &Pair<'_>, device: &DeviceTarget) {
     let id = &device.id;
     if let Some(refutation) = device.refutation() {
-        let fix = format!("correct its plug or address: hatui stonith update {id} NAME=VALUE");
+        let fix = format!(
+            "correct its plug or address: hatui stonith update {id} NAME=VALUE; if you have corrected the platform instead: {}",
+            device.verification_by_hand()
+        );
         return planner.check(Level::Refused, None, device.describe(Sighting::Refuted(refutation)), fix);
     }
     if let Some(fix) = device.fix_of_flaw() {
@@ -127,6 +149,7 @@ fn test_by_shutdown(planner: &mut Planner<'_>, pair: &Pair<'_>, devices: &mut [D
             let work = if number == 0 { "store the result for" } else { "end the failed call of" };
             planner.step(survivor, format!("{work} {}", device.id), Job::Run(argv, Input::Empty), 1);
         }
+        passed_test::store(planner, pair, device);
     }
     planner.barrier();
     let what =

@@ -114,6 +114,7 @@ pub(super) fn copy(planner: &mut Planner<'_>, pair: &Pair<'_>) {
             let job = Job::Carry {
                 from: pair.on_survivor(),
                 path: path.clone(),
+                sum: file.sum.clone(),
                 rights: file.rights.clone(),
                 folder_rights: file.folder_rights.clone(),
             };
