@@ -9,6 +9,7 @@ mod causes;
 mod completion;
 mod config;
 mod demo;
+mod demo_only;
 mod devices;
 /// Tests start in the order of their names. Those of the watchers mostly wait, and those of the scheduler and of sudo compute
 /// meanwhile. At the end they would run alone.
