@@ -7,7 +7,7 @@ use hatui_model::observe::read_cib;
 use hatui_test_harness::require_command;
 use serde_json::Value;
 
-use crate::{Home, RELEASE_0_3, RELEASE_0_4, released};
+use crate::{Home, RELEASE_0_3, RELEASE_0_4, RELEASE_0_10, released};
 
 const STATE: &str = ".local/state/hatui";
 /// The password of `fence-1` before the first stored change.
@@ -36,6 +36,17 @@ fn inverses_of_the_stored_edits_restore_the_configuration() {
     assert_eq!(configuration(&restored).unwrap(), configuration(&read_cib(expected.as_bytes()).unwrap()).unwrap());
     // The old password is not stored, and no other value may take its place.
     assert_eq!(configuration(&with_secret.inverted().apply(&restored).unwrap()), None);
+}
+
+#[test]
+fn inverse_of_the_edit_of_release_0_10_removes_what_it_has_added() {
+    let lines = json_documents(&released(RELEASE_0_10, "edits.jsonl"));
+    let applied = lines.iter().find(|line| line["result"] == "applied").unwrap();
+    let edit: CibEdit = serde_json::from_value(applied["edit"].clone()).unwrap();
+    let after = read_cib(released(RELEASE_0_10, "cib-after-edits.xml").as_bytes()).unwrap();
+    let restored = edit.inverted().apply(&after).unwrap();
+    let has_attribute = |cib: &CibDocument| configuration(cib).unwrap().contains("migration-threshold");
+    assert_eq!([has_attribute(&after), has_attribute(&restored)], [true, false]);
 }
 
 /// The JSON of a command with these stored changes, on the CIB that those of the release have led to.
@@ -106,6 +117,20 @@ fn actions_and_edits_of_release_0_4_are_listed_with_their_undo() {
     for (index, plan) in json_documents(&released(RELEASE_0_4, "undo-plans.json")).iter().enumerate() {
         assert_same_plan(&answer(&home, RELEASE_0_4, &edits, &format!("plan undo {}", index + 1)), plan);
     }
+}
+
+#[test]
+fn actions_of_release_0_10_are_all_listed() {
+    if !require_command(&["crm_simulate", "--version"]) {
+        return;
+    }
+    let edits = released(RELEASE_0_10, "edits.jsonl");
+    // Pacemaker 2 cannot read the CIB of that lab. That of 0.4.0 has the same cluster name and nodes.
+    let list = answer(&Home::new("changes-of-runs"), RELEASE_0_4, &edits, "undo --list");
+    let row = |change: &Value| format!("{} {}", change["title"], change["result"]);
+    let lines = json_documents(&edits);
+    let stored: Vec<String> = lines.iter().rev().filter_map(|line| line.get("action")).map(row).collect();
+    assert_eq!(list["changes"].as_array().unwrap().iter().map(row).collect::<Vec<_>>(), stored, "{list:#}");
 }
 
 #[test]

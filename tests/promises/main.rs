@@ -19,6 +19,7 @@ use hatui_test_harness::TempFolder;
 
 use serde_json::Value;
 
+const RELEASE_0_10: &str = "7e9c240";
 const RELEASE_0_9: &str = "de7ee04";
 const RELEASE_0_8: &str = "3ef75f3";
 const RELEASE_0_7: &str = "32c340b";

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 use crate::{
     EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
-    RELEASE_0_8, RELEASE_0_9, released, released_path, shape,
+    RELEASE_0_8, RELEASE_0_9, RELEASE_0_10, released, released_path, shape,
 };
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
@@ -65,6 +65,7 @@ fn times_of_the_releases_open_whole() {
         (RELEASE_0_7, &[6, 0]),
         (RELEASE_0_8, &[2, 0]),
         (RELEASE_0_9, &[0]),
+        (RELEASE_0_10, &[7, 0]),
     ] {
         let (_home, state) = state_of(release, "times");
         let mut expected = records(release, "times.jsonl");
@@ -96,9 +97,17 @@ fn times_of_the_earlier_release_open_whole() {
 
 #[test]
 fn journals_open_whole_and_their_entries_can_be_removed() {
-    for release in
-        [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_7, RELEASE_0_8, RELEASE_0_9]
-    {
+    for release in [
+        EARLIER_RELEASE,
+        RELEASE_0_1,
+        RELEASE_0_2,
+        RELEASE_0_3,
+        RELEASE_0_4,
+        RELEASE_0_7,
+        RELEASE_0_8,
+        RELEASE_0_9,
+        RELEASE_0_10,
+    ] {
         let (home, state) = state_of(release, "journal");
         let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
@@ -134,6 +143,7 @@ fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
         RELEASE_0_7,
         RELEASE_0_8,
         RELEASE_0_9,
+        RELEASE_0_10,
     ] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
