@@ -7,15 +7,18 @@ use std::sync::Arc;
 
 use jiff::tz::TimeZone;
 
-use super::Context;
+use super::{Context, print_json_error};
 use crate::cli::RecordsNeed;
-use crate::error::UserError;
-use crate::history::{History, IntakeSummary, Period, Records, SavedCib};
+use crate::cli::query::QueryArgs;
+use crate::error::{UserError, UserErrorKind};
+use crate::history::{History, IntakeSummary, Period, Records, SavedCib, UnreadState};
 use crate::model::Text;
 use crate::model::units::joined;
+use crate::report::JsonError;
 use crate::runtime::Clock;
 use crate::runtime::history::{PastCluster, files};
 use crate::runtime::stream::print_notice;
+use crate::session::{ClusterKind, Session};
 
 const WHOLE_CIB: &str = "give the output of `cibadmin -Q`, or a file from /var/lib/pacemaker/pengine";
 
@@ -32,6 +35,36 @@ fn contents(summary: &IntakeSummary, unread: &[Text]) -> String {
     joined(found.chain(unread.iter().rev().take(3).chain(&summary.passed_over).map(Text::to_string)), "; ")
 }
 
+fn newest_unread(unread: &UnreadState) -> UserError {
+    UserError::unknown(
+        "cannot read a file that may be the newest record",
+        unread.cause.as_str(),
+        "get a complete copy of that file; to see an older state, give only its file; `hatui history` reads all others",
+    )
+}
+
+/// Whether an error means that the files of `--from` give no status. The command then still prints its verdict: unknown.
+pub(super) fn leaves_status_unknown(context: &Context, error: &UserError) -> bool {
+    !context.files.paths.is_empty() && error.kind == UserErrorKind::Unknown
+}
+
+/// A session that has read nothing, for the output of an unknown verdict.
+pub(super) fn empty_session() -> Session {
+    Session::new(ClusterKind::Real, None, &[], Clock::start().now())
+}
+
+/// Prints such an error as the JSON of its command too, if JSON was requested.
+pub(super) fn print_unknown_json(
+    context: &Context,
+    args: &QueryArgs,
+    error: &UserError,
+    json: impl FnOnce(&Session, JsonError<'_>) -> String,
+) {
+    if leaves_status_unknown(context, error) {
+        print_json_error(args, error, |failed| json(&empty_session(), failed));
+    }
+}
+
 pub(super) fn read(context: &Context, paths: &[PathBuf]) -> Result<Records, UserError> {
     let mut progress = context.progress_lines();
     if paths.iter().any(|path| files::is_stdin(path)) && std::io::stdin().is_terminal() {
@@ -46,6 +79,11 @@ pub(super) fn read(context: &Context, paths: &[PathBuf]) -> Result<Records, User
     let records = records?;
     let cause = contents(records.summary(), records.gaps());
     let wants_past = matches!(context.files.need, RecordsNeed::Past | RecordsNeed::Screen);
+    let gives_verdict = matches!(context.files.need, RecordsNeed::Status | RecordsNeed::WholeCib);
+    if let Some(unread) = records.unread_states().last().filter(|_| gives_verdict && records.summary().found.is_empty())
+    {
+        return Err(newest_unread(unread));
+    }
     if records.summary().found.is_empty() && !records.gaps().is_empty() {
         let fix = "give a complete copy; of a log that is too large, give a part";
         return Err(UserError { cause, ..UserError::usage(format!("cannot read {}", labels(paths)), fix) });
@@ -105,7 +143,7 @@ fn refusal(history: &History, paths: &[PathBuf]) -> UserError {
 /// The newest state that can answer the command.
 pub(super) struct RecordedState {
     pub(super) history: Arc<History>,
-    /// After the last state if the monitor has only logs.
+    /// After the last state if the monitor has only logs, or the newest state cannot be read.
     pub(super) position: usize,
 }
 
@@ -119,7 +157,17 @@ impl RecordedState {
         }
         let shows_logs = need == RecordsNeed::Screen && records.has_past();
         let history = Arc::new(evaluate(context, records, Period::default()));
-        let position = history.states.iter().rposition(|state| answers(state, need));
+        let mut position = history.states.iter().rposition(|state| answers(state, need));
+        // An older state could be healthy where the newest is not. `config` gives no verdict, and names the file that it lists.
+        if let Some(unread) = history.unread_after(position.map(|position| &history.states[position]))
+            && need != RecordsNeed::Configuration
+        {
+            if !shows_logs {
+                return Err(newest_unread(unread));
+            }
+            note(&newest_unread(unread).what);
+            position = None;
+        }
         let position =
             position.or(shows_logs.then_some(history.states.len())).ok_or_else(|| refusal(&history, paths))?;
         if history.intake.found.len() + history.intake.passed_over.len() > 1 {

@@ -5,6 +5,7 @@ use std::process::ExitCode;
 use super::confirmation::{NOT_CONFIRMED, confirmation_error, is_stated, unconfirmed_consequences, wrong_name_error};
 use super::edit_input::complete_preview;
 use super::edit_words::quoted_line;
+use super::from_files::print_unknown_json;
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
 use super::send;
@@ -59,7 +60,9 @@ async fn act(
     if asks_for_list(&action.join(" ")) {
         return Box::pin(super::undo_list::undo_list(context, args)).await;
     }
-    let mut session = context.session(args, true).await?;
+    let mut session = context.session(args, true).await.inspect_err(|error| {
+        print_unknown_json(context, args, error, |session, failed| report::plan_json(session, Some(failed)));
+    })?;
     let outcome = ActionCall { session: &mut session, context, args }.act(action, confirming).await;
     session.stop().await;
     outcome

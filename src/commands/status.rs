@@ -2,9 +2,8 @@
 
 use std::process::ExitCode;
 
-use super::Context;
 use super::output::{terminal_size, terminal_width};
-use super::send;
+use super::{Context, from_files, print, send};
 use crate::cli::query::QueryArgs;
 use crate::cli::{PartArgs, StatusPart};
 use crate::error::UserError;
@@ -23,7 +22,13 @@ pub(super) async fn status(
     validate: bool,
     selection: &PartArgs,
 ) -> Result<ExitCode, UserError> {
-    let mut session = context.single_reading(args).await?;
+    let mut session = match context.single_reading(args).await {
+        Err(error) if from_files::leaves_status_unknown(context, &error) => {
+            print_unknown(args, &error)?;
+            return Err(error);
+        }
+        session => session?,
+    };
     session.settle().await;
     if !args.json && !line && selection.part.is_none() {
         session.check_with_open_incident(CheckScope::Failover).await;
@@ -67,6 +72,16 @@ pub(super) async fn status(
     session.stop().await;
     send(&text?)?;
     Ok(ExitCode::from(code))
+}
+
+/// Prints the verdict for files that give no status. The error follows on standard error, with its fix.
+fn print_unknown(args: &QueryArgs, error: &UserError) -> Result<bool, UserError> {
+    if args.json {
+        let session = from_files::empty_session();
+        print(&report::unknown_json(session.live(), &format!("{}: {}", error.what, error.cause), session.now()))
+    } else {
+        print(&format!("{}: {:.180}\n", Verdict::Unknown, Text::new(&error.what).as_str()))
+    }
 }
 
 fn section(part: StatusPart) -> StatusSection {

@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+use super::from_files::print_unknown_json;
 use super::output::terminal_width;
 use super::{Context, print_json_error, require_status, send};
 use crate::cli::WhatIf;
@@ -25,7 +26,9 @@ pub(super) async fn what_if(
     names: &[String],
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
-    let mut session = context.session(args, false).await?;
+    let mut session = context.session(args, false).await.inspect_err(|error| {
+        print_unknown_json(context, args, error, |session, failed| report::what_if_json(session, Err(failed)));
+    })?;
     let outcome = print_answers(&mut session, context, question, names, args).await;
     session.stop().await;
     outcome

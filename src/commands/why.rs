@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+use super::from_files::print_unknown_json;
 use super::output::{prose_width, terminal_size};
 use super::send;
 use super::{Context, print_json_error, require_status};
@@ -23,7 +24,10 @@ pub(super) async fn why(
     diff: bool,
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
-    let mut session = context.single_reading(args).await?;
+    let mut session = context.single_reading(args).await.inspect_err(|error| {
+        let scope = name.map(ResourceId::new).map_or_default(ExplanationScope::Resource);
+        print_unknown_json(context, args, error, |session, failed| report::why_json(session, &scope, Some(failed)));
+    })?;
     let outcome = if diff {
         print_diffs(&mut session, context).await
     } else {

@@ -11,6 +11,7 @@ mod intake;
 mod lines;
 mod partial;
 mod pasted;
+mod unread;
 
 use std::path::Path;
 use std::process::Command;

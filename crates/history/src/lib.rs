@@ -93,7 +93,8 @@ pub use asked_time::{AskedTime, Nearest, TimeMistake};
 use coverage::Coverage;
 pub use downtime::{ServiceDowntime, TimeSpan, length_text};
 pub use intake::{
-    FileOrigin, IntakeSummary, LineDamage, LogFile, PastedLine, Unusable, WrapMargin, begins_log_line, read_pasted,
+    FileOrigin, IntakeSummary, LineDamage, LogFile, PastedLine, UnreadContent, UnreadState, Unusable, WrapMargin,
+    begins_log_line, read_pasted,
 };
 pub use ledger_entries::MeasuredDowntime;
 pub use older_tools::CibVersions;
@@ -132,6 +133,7 @@ pub struct History {
     pub intake: IntakeSummary,
     /// Oldest first.
     pub states: Vec<SavedCib>,
+    unread_states: Vec<UnreadState>,
     documents: documents::Documents,
     changes: Vec<crate::model::cluster::open_incident::PastChange>,
     last_worked: open::LastWorked,
@@ -198,6 +200,7 @@ impl History {
             unread: gaps::unread(&records),
             intake: records.summary().clone(),
             states: Vec::new(),
+            unread_states: core::mem::take(&mut records.files.unread_states),
             changes: core::mem::take(&mut timeline.changes),
             last_worked: open::LastWorked::of(&timeline.occurrences),
             starts: open::last_starts(&timeline),
@@ -214,6 +217,11 @@ impl History {
     /// The text of a state, for tools with these versions.
     pub fn document(&self, state: &SavedCib, tools: &CibVersions) -> String {
         older_tools::adapt(&self.documents.text(&state.document), tools)
+    }
+
+    /// A file that could not be read, and may have a newer state than this one. Without a state, it is any such file.
+    pub fn unread_after(&self, state: Option<&SavedCib>) -> Option<&UnreadState> {
+        self.unread_states.iter().rfind(|unread| !state.is_some_and(|state| unread.is_superseded_by(state)))
     }
 
     /// The position of the first state that can show what happened at a time.

@@ -53,6 +53,8 @@ pub struct SavedCib {
     pub source: RecordName,
     /// `None`: the file does not tell it.
     pub at: Option<Stamp>,
+    /// The time of its file, or of the reading.
+    pub(super) file_time: Option<Stamp>,
     pub has_status: bool,
     /// The XML of `crm_mon` has none.
     pub has_configuration: bool,
@@ -66,6 +68,11 @@ impl SavedCib {
     pub(super) fn share(&self, from: &Documents, to: &mut Documents) -> Self {
         Self { source: self.source.clone(), document: to.share(from, &self.document), ..*self }
     }
+}
+
+/// Describes the error without its excerpt, which could be a secret.
+pub(super) fn invalid_xml(name: &str, error: &ParseError) -> String {
+    format!("{name} has invalid XML: expected {} in line {} of the XML", error.expected, error.line)
 }
 
 impl Records {
@@ -110,7 +117,8 @@ impl Records {
 
     /// An error if no more may be added.
     pub fn check_room(&self) -> Result<(), String> {
-        let bytes = self.documents.bytes + self.log_bytes + (self.cibs.len() + self.gaps.len()) * 256;
+        let entries = self.cibs.len() + self.gaps.len() + self.files.unread_states.len();
+        let bytes = self.documents.bytes + self.log_bytes + entries * 256;
         if bytes < MOST_BYTES { Ok(()) } else { Err(format!("more than {} MiB of records", MOST_BYTES >> 20)) }
     }
 
@@ -133,7 +141,8 @@ impl Records {
                 Some(input.members.iter().map(|name| NodeName::new(name)).collect())
             }
             Err(error) => {
-                self.add_invalid_xml(&node.map_or_else(|| name.to_owned(), |node| format!("{name} of {node}")), &error);
+                let name = node.map_or_else(|| name.to_owned(), |node| format!("{name} of {node}"));
+                self.add_gap(&invalid_xml(&name, &error));
                 None
             }
         }
@@ -145,11 +154,6 @@ impl Records {
         self.members.extend(input.members.iter().cloned());
         self.nodes.entry(input.cib.source.node.clone()).or_default();
         self.cibs.push(input.cib.share(documents, &mut self.documents));
-    }
-
-    /// Without the excerpt of the error, which could be a secret.
-    pub(super) fn add_invalid_xml(&mut self, name: &str, error: &ParseError) {
-        self.add_gap(&format!("{name} has invalid XML: expected {} in line {} of the XML", error.expected, error.line));
     }
 
     pub(super) fn add_parsed_cib(
@@ -171,6 +175,7 @@ impl Records {
         self.cibs.push(SavedCib {
             source: RecordName { node, file: Text::new(name) },
             at: executed.map(Stamp::from_secs).or(read_at),
+            file_time: read_at,
             has_status: !input.nodes.is_empty(),
             has_configuration: true,
             is_input: executed.is_some(),

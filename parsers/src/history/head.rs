@@ -95,7 +95,45 @@ fn plain_line(mut rest: &str) -> Option<LogLine<'_>> {
     let mut bracketed = take_between(&mut rest, '[', ']');
     let time = take_time(bracketed.as_mut().unwrap_or(&mut rest))?;
     let line = LogLine { time, host: None, program: "kernel", level, text: rest.trim_ascii_start() };
+    if bracketed.is_none() && line.text.starts_with(',') {
+        return with_sender_between_commas(line);
+    }
     if bracketed.is_some() || has_iso_time_of_dmesg { Some(line) } else { with_sender(line) }
+}
+
+/// Reads a line from a template of syslog that has commas between its fields: `,node1,daemon,notice,crmd[7]:,text`.
+fn with_sender_between_commas(mut line: LogLine<'_>) -> Option<LogLine<'_>> {
+    /// The host, the facility, the level and the program.
+    const MOST_FIELDS: usize = 4;
+
+    let mut rest = line.text;
+    for _ in 0..MOST_FIELDS {
+        rest = rest.strip_prefix(',')?.trim_ascii_start();
+        let (field, after) = rest.split_at(rest.find([',', '[', ':'])?);
+        let field = field.trim_ascii_end();
+        if field.is_empty() || field.contains(' ') {
+            return None;
+        }
+        rest = after;
+        let is_tag = !rest.starts_with(',');
+        if !is_tag && let Some(level) = field.rsplit('.').next().and_then(level_of) {
+            line.level = Some(level);
+        } else if !is_tag && is_facility(field) {
+            // No reader of a line needs its facility.
+        } else if !is_tag && line.host.is_none() {
+            line.host = Some(field);
+        } else {
+            take_number(&mut rest);
+            let text = rest.trim_start_matches([':', ',']);
+            return Some(LogLine { program: field.rsplit('/').next()?, text, ..line }.with_bare_text());
+        }
+    }
+    None
+}
+
+/// The facilities of syslog to which the programs of a cluster write.
+fn is_facility(word: &str) -> bool {
+    matches!(word, "daemon" | "kern" | "user") || matches!(word.as_bytes(), [b'l', b'o', b'c', b'a', b'l', b'0'..=b'7'])
 }
 
 fn rfc_5424(mut rest: &str, level: Option<u8>) -> Option<LogLine<'_>> {

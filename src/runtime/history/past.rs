@@ -97,7 +97,7 @@ async fn versions_of_tools(key: &NodeKey) -> Option<CibVersions> {
 fn dangling(cib: &str, file: &str) -> Option<UserError> {
     let document = read_cib(cib.as_bytes()).ok()?;
     let (constraint, resource) = dangling_constraint(&document)?;
-    Some(UserError::outside(
+    Some(UserError::unknown(
         format!("{file} is not a valid CIB"),
         format!("constraint {constraint} names {resource}, which is not configured"),
         "remove that constraint from the file; `hatui config` and `hatui history` read it as it is",
@@ -119,7 +119,7 @@ async fn read_status(
     fix: &str,
     limit: Duration,
 ) -> Result<String, UserError> {
-    let unreadable = |cause: String| UserError::outside(format!("crm_mon of this host cannot read {file}"), cause, fix);
+    let unreadable = |cause: String| UserError::unknown(format!("crm_mon of this host cannot read {file}"), cause, fix);
     let connection = transport.connect(TOOL_TIMEOUT).await.map_err(|error| unreadable(error.to_string()))?;
     let command = tool_path("crm_mon").args(RecordedCib::STATUS_OPTIONS);
     let mut finished = connection.run_attended(&command, Lane::Command, limit).await;

@@ -13,7 +13,7 @@ use crate::scripts::{CommandOutput, Home};
 const FAILURE: &str = "Result of monitor operation for db on a: not running";
 const FAILED_AT: &str = "2021-12-17T08:03:32";
 
-fn write(home: &Home, name: &str, content: impl AsRef<[u8]>) {
+pub(super) fn write(home: &Home, name: &str, content: impl AsRef<[u8]>) {
     let path = home.0.join(name);
     std::fs::create_dir_all(path.parent().unwrap()).unwrap();
     std::fs::write(path, content).unwrap();
@@ -34,11 +34,11 @@ pub(super) fn run(home: &Home, call: &str, input: impl AsRef<[u8]>) -> CommandOu
     }
 }
 
-fn failure_after(head: &str) -> String {
+pub(super) fn failure_after(head: &str) -> String {
     format!("{head} pacemaker-controld[7]:  notice: {FAILURE}\n")
 }
 
-fn assert_failure_found(output: &CommandOutput, case: &str) {
+pub(super) fn assert_failure_found(output: &CommandOutput, case: &str) {
     assert_eq!(output.code, 0, "{case}\n{}", output.err);
     let history = output.json();
     let line = &history["incidents"][0]["story"][0];
@@ -101,6 +101,9 @@ fn each_format_of_a_log_gives_the_same_time_and_node() {
     let others = [
         format!("Dec 17 09:03:32.120 a pacemaker-controld  [7] (log_executor_event) \tnotice: {FAILURE} | rc=7\r\n"),
         format!("Dec 17 09:03:32 [7] a       crmd:   notice: process_lrm_event:\t{FAILURE}"),
+        format!("2021-12-17T08:03:32Z,a,pacemaker-controld[7]:, notice: {FAILURE}"),
+        format!("2021-12-17T09:03:32,a,daemon,notice,pacemaker-controld,{FAILURE}"),
+        format!("Dec 17 09:03:32, a, local4.notice, crmd[7]: {FAILURE}"),
         format!("<29>1 2021-12-17T08:03:32Z a crmd 7 - - notice: {FAILURE}"),
         format!("Fri 2021-12-17 09:03:32 CET a pacemaker.service[7]:  notice: {FAILURE}"),
         format!("__CURSOR=s=1\n__REALTIME_TIMESTAMP=1639728212120000\nMESSAGE={FAILURE}\nSYSLOG_IDENTIFIER=crmd\n"),
@@ -141,14 +144,6 @@ fn zip_zstd_and_utf16_are_known_by_their_content() {
         assert_failure_found(&run(&home, "history|--json|--from|file", ""), "file");
         assert_failure_found(&run(&home, "history|--json|--from|-", content), "standard input");
     }
-}
-
-#[test]
-fn damage_in_a_cib_is_an_error_with_its_line() {
-    let home = Home::new("intake-damaged");
-    write(&home, "cib.xml", b"<cib>\n<configuration>\n<resources description='B\xfcro'/>\n</configuration>\n</cib>\n");
-    let output = run(&home, "config|--from|cib.xml", "");
-    assert!(output.code != 0 && output.err.contains("damaged character in its line 3"), "{}", output.err);
 }
 
 #[test]
@@ -202,9 +197,11 @@ fn a_file_that_cannot_answer_is_named_for_what_it_is() {
         ("status", configuration, 3, "has no status"),
         ("history", configuration, 3, "CIB without status"),
         ("why|db", &failure_after("Dec 17 09:03:32 a"), 3, "`hatui history` reads logs"),
-        ("status", &whole[..400], 64, "cut off"),
+        ("status", &whole[..400], 3, "cut off"),
+        ("config", &whole[..400], 64, "cut off"),
         ("status", "  * Current DC: a", 64, "the status as text"),
         ("history", "[  12.500000] drbd r0: Resync done", 64, "dmesg -T"),
+        ("history", "2021-12-17T08:03:32Z,eth0,12.5,7", 64, "no records of a cluster"),
         ("history", "LPKSHHRH", 64, "journalctl --file"),
     ] {
         let output = run(&home, &format!("--from|-|{command}"), input);

@@ -1,17 +1,23 @@
 //! The text of a file as editors save it: UTF-8, or UTF-16 with a byte order mark.
 
+use encoding_rs::DecoderResult;
+
 /// The text of these bytes. The error says where they are none.
 pub fn decode(bytes: &[u8]) -> Result<String, String> {
-    let (text, encoding, is_damaged) = encoding_rs::UTF_8.decode(bytes);
-    for (number, line) in (1..).zip(text.lines()) {
-        if line.contains('\0') {
-            return Err(format!("line {number} has NUL bytes, as in UTF-32, or in UTF-16 without a byte order mark"));
-        }
-        if is_damaged && line.contains(char::REPLACEMENT_CHARACTER) {
-            return Err(format!("line {number} is not {}", encoding.name()));
-        }
+    let mut decoder = encoding_rs::UTF_8.new_decoder();
+    let room = decoder.max_utf8_buffer_length_without_replacement(bytes.len()).ok_or("it is too large")?;
+    let mut text = String::with_capacity(room);
+    // The text ends where the decoder has failed. A search for U+FFFD would also find one that the author has written.
+    let (result, _) = decoder.decode_to_string_without_replacement(bytes, &mut text, true);
+    let line_at = |position: usize| text[..position].matches('\n').count() + 1;
+    if let Some(position) = text.find('\0') {
+        let line = line_at(position);
+        return Err(format!("line {line} has NUL bytes, as in UTF-32, or in UTF-16 without a byte order mark"));
     }
-    Ok(text.into_owned())
+    if result != DecoderResult::InputEmpty {
+        return Err(format!("line {} is not {}", line_at(text.len()), decoder.encoding().name()));
+    }
+    Ok(text)
 }
 
 #[cfg(test)]
@@ -38,6 +44,13 @@ mod tests {
         let mut cut = utf16(&format!("\u{feff}{TEXT}"), u16::to_le_bytes);
         cut.pop();
         assert_eq!(decode(&cut), Err("line 2 is not UTF-16LE".to_owned()));
+    }
+
+    #[test]
+    fn replacement_character_is_no_damage() {
+        let text = "# B\u{fffd}ro\n";
+        assert_eq!(decode(text.as_bytes()).as_deref(), Ok(text));
+        assert_eq!(decode(&[text.as_bytes(), b"# B\xfcro\n"].concat()), Err("line 2 is not UTF-8".to_owned()));
     }
 
     #[test]

@@ -6,6 +6,7 @@ mod log_file;
 mod pasted;
 mod states;
 mod summary;
+mod unread;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -15,6 +16,7 @@ pub(super) use hosts::namesake;
 pub use log_file::LogFile;
 pub use pasted::{LineDamage, PastedLine, WrapMargin, begins_log_line, read_pasted};
 pub use summary::{IntakeSummary, Unusable};
+pub use unread::{UnreadContent, UnreadState};
 
 use self::hosts::HostNames;
 use self::log_file::HostLog;
@@ -47,6 +49,11 @@ impl FileOrigin {
         &self.path[start.map_or(0, |slash| slash.0 + 1)..]
     }
 
+    /// Whether it is a draft of a CIB, or what a simulation has left.
+    fn is_shadow(&self) -> bool {
+        (!self.is_named && self.name().starts_with("shadow.")) || self.name().contains(":shadow.")
+    }
+
     /// From `messages-20220210` or `sosreport-a-2022-02-10-x`, or else its time.
     fn likely_date(&self) -> Option<Stamp> {
         let in_name = self.path.rmatch_indices("-20").find_map(|found| {
@@ -71,6 +78,7 @@ pub(super) struct FileIntake {
     clusters: Vec<states::ClusterFiles>,
     /// The newest XML of `crm_mon`.
     pub(super) status: Option<SavedCib>,
+    pub(super) unread_states: Vec<UnreadState>,
     pub(super) summary: IntakeSummary,
 }
 
@@ -96,6 +104,10 @@ impl Records {
 
     pub fn pass_over(&mut self, origin: &FileOrigin, kind: Unusable) {
         self.files.passed_over.entry(kind).or_default().add(origin.name());
+        if origin.hides_state(kind) {
+            let cause = format!("{} is skipped: {}", origin.short_path(), kind.description());
+            self.add_unread_state(origin, UnreadContent::Unknown, &cause);
+        }
     }
 
     /// The time at which a report was collected.

@@ -6,11 +6,12 @@ use hatui_parsers::crm_mon;
 use hatui_parsers::history::{input, take_time};
 
 use super::hosts::node_of_folder;
-use super::{FileOrigin, Unusable};
+use super::{FileOrigin, UnreadContent, Unusable};
 use crate::calendar::{DAY, approximate};
 use crate::model::units::joined;
 use crate::model::{NodeName, Text};
 use crate::occurrence::RecordName;
+use crate::records::invalid_xml;
 use crate::wire::Stamp;
 use crate::{Records, SavedCib};
 
@@ -45,13 +46,18 @@ fn written_time(xml: &str, start: &str) -> Option<Stamp> {
 
 impl Records {
     pub fn add_cib_file(&mut self, origin: &FileOrigin, text: &str) {
-        // It is a draft, or what a simulation has left.
-        if !origin.is_named && origin.name().starts_with("shadow.") || origin.name().contains(":shadow.") {
+        if origin.is_shadow() {
             return self.pass_over(origin, Unusable::Shadow);
         }
         let mut cib = match input(text.as_bytes()) {
             Ok(cib) => cib,
-            Err(error) => return self.add_invalid_xml(origin.short_path(), &error),
+            Err(error) => {
+                return self.add_unread_file(
+                    origin,
+                    UnreadContent::Cib(text),
+                    &invalid_xml(origin.short_path(), &error),
+                );
+            }
         };
         let members: BTreeSet<_> = cib.members.iter().map(|name| NodeName::new(name)).collect();
         let node = node_of_folder(origin, &members).filter(|_| !origin.is_named).cloned();
@@ -112,7 +118,9 @@ impl Records {
     pub fn add_status_file(&mut self, origin: &FileOrigin, text: &str) {
         let status = match crm_mon::parse(text.as_bytes()) {
             Ok(document) => document.cluster().cloned(),
-            Err(error) => return self.add_invalid_xml(origin.short_path(), &error),
+            Err(error) => {
+                return self.add_unread_file(origin, UnreadContent::Status, &invalid_xml(origin.short_path(), &error));
+            }
         };
         let dc = status.and_then(|status| status.current_dc?.name);
         let node = NodeName::new(dc.as_deref().or_else(|| values(text, "<node name=").next()).unwrap_or("unknown"));
@@ -123,6 +131,7 @@ impl Records {
             self.files.status = Some(SavedCib {
                 source: RecordName { node, file: Text::new(origin.name()) },
                 at,
+                file_time: origin.modified,
                 has_status: true,
                 has_configuration: false,
                 is_input: false,

@@ -41,7 +41,7 @@ mod why;
 
 pub use events::{event_lines, events_json};
 pub(crate) use failover_test::passed_lines;
-pub use json::{VERSION, json};
+pub use json::{VERSION, json, unknown_json};
 pub use json_error::JsonError;
 pub use line::line;
 pub use lines::plain;

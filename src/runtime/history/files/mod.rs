@@ -21,7 +21,7 @@ use std::path::{Path, PathBuf};
 use self::format::{FileFormat, HEAD};
 use self::meter::{ByteMeter, CountedReader, over_limit};
 use crate::error::UserError;
-use crate::history::{FileOrigin, Records, Unusable};
+use crate::history::{FileOrigin, Records, UnreadContent, Unusable};
 use crate::wire::Stamp;
 
 /// Each open layer of xz, zstd or zip can need 128 MiB.
@@ -50,6 +50,8 @@ struct FileWalker<'a, 'p> {
     entries: usize,
     layer: usize,
     large_layers: usize,
+    /// Whether the error that is being returned has ended an archive or a folder.
+    has_lost_files: bool,
 }
 
 pub(crate) fn is_stdin(path: &Path) -> bool {
@@ -79,17 +81,18 @@ fn read_within(
         })?;
     }
     let meter = ByteMeter::new(limits.unpacked_bytes, progress);
+    let records = Records::of_files(now);
     let mut walker =
-        FileWalker { records: Records::of_files(now), limits, meter: &meter, entries: 0, layer: 0, large_layers: 0 };
+        FileWalker { records, limits, meter: &meter, entries: 0, layer: 0, large_layers: 0, has_lost_files: false };
     for path in paths {
-        let origin = FileOrigin { path: label(path), modified: None, is_named: true };
+        let mut origin = FileOrigin { path: label(path), modified: None, is_named: true };
         let result = if is_stdin(path) {
             walker.read_counted(&mut io::stdin().lock(), &origin)
         } else {
-            walker.read_path(path, origin)
+            walker.read_path(path, &mut origin)
         };
         if let Err(why) = result {
-            walker.records.add_gap(&format!("{} is not read to its end: {why}", label(path)));
+            walker.add_failure(&origin, &why);
         }
     }
     walker.records.finish_files();
@@ -128,33 +131,56 @@ impl FileWalker<'_, '_> {
     fn continue_after(&mut self, origin: &FileOrigin, result: io::Result<()>) -> io::Result<()> {
         match result {
             Err(why) if why.kind() != io::ErrorKind::QuotaExceeded => {
-                self.records.add_gap(&format!("{} is not read to its end: {why}", origin.short_path()));
+                self.add_failure(origin, &why);
                 Ok(())
             }
             other => other,
         }
     }
 
-    fn read_path(&mut self, path: &Path, origin: FileOrigin) -> io::Result<()> {
+    fn add_failure(&mut self, origin: &FileOrigin, why: &io::Error) {
+        let has_lost_files = core::mem::take(&mut self.has_lost_files);
+        let content = if has_lost_files { UnreadContent::Files } else { UnreadContent::Unknown };
+        self.records.add_unread_file(
+            origin,
+            content,
+            &format!("{} is not read to its end: {why}", origin.short_path()),
+        );
+    }
+
+    /// Passes on the result of an archive or a folder. After an error, the files in its rest are unknown.
+    fn end_files(&mut self, result: io::Result<()>) -> io::Result<()> {
+        self.has_lost_files = result.is_err();
+        result
+    }
+
+    /// Adds the time of the file to its origin.
+    fn read_path(&mut self, path: &Path, origin: &mut FileOrigin) -> io::Result<()> {
         self.count_entry()?;
         let about = if origin.is_named { std::fs::metadata(path) } else { std::fs::symlink_metadata(path) }?;
-        let origin = FileOrigin { modified: file_time(about.mtime()), ..origin };
+        // A folder keeps its time if a file in it is overwritten, so that time tells nothing.
         if about.is_dir() {
-            return self.read_folder(path);
+            let result = self.read_folder(path);
+            return self.end_files(result);
         }
+        origin.modified = file_time(about.mtime());
+        let origin = &*origin;
         if !origin.is_named && !about.is_file() {
-            self.records.pass_over(&origin, Unusable::Link);
+            self.records.pass_over(origin, Unusable::Link);
             return Ok(());
         }
         let mut file = File::open(path)?;
         let head = read_head(&mut file)?;
         match FileFormat::of(&head) {
-            FileFormat::Zip if about.is_file() => return self.read_zip(file, &origin),
+            FileFormat::Zip if about.is_file() => {
+                let result = self.read_zip(file, origin);
+                return self.end_files(result);
+            }
             FileFormat::Unusable(_) => {}
             // Nothing is used up yet, so the other files are still read.
             _ => self.meter.check(about.len()).map_err(io::Error::other)?,
         }
-        self.read_counted(&mut head.as_slice().chain(BufReader::new(file)), &origin)
+        self.read_counted(&mut head.as_slice().chain(BufReader::new(file)), origin)
     }
 
     fn read_folder(&mut self, folder: &Path) -> io::Result<()> {
@@ -162,8 +188,8 @@ impl FileWalker<'_, '_> {
         let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
         paths.sort();
         for path in paths {
-            let origin = FileOrigin { path: path.display().to_string(), modified: None, is_named: false };
-            let result = self.read_path(&path, origin.clone());
+            let mut origin = FileOrigin { path: path.display().to_string(), modified: None, is_named: false };
+            let result = self.read_path(&path, &mut origin);
             self.continue_after(&origin, result)?;
         }
         Ok(())
@@ -202,9 +228,15 @@ impl FileWalker<'_, '_> {
             FileFormat::Gzip => Box::new(flate2::read::MultiGzDecoder::new(content)),
             FileFormat::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(content, true, XZ_MEMORY)),
             FileFormat::Zstd => Box::new(zstd::ZstdReader::new(BufReader::new(content))),
-            FileFormat::Tar => return self.read_tar(&mut content, origin),
+            FileFormat::Tar => {
+                let result = self.read_tar(&mut content, origin);
+                return self.end_files(result);
+            }
             // The list of its files is at its end.
-            FileFormat::Zip => return self.read_zip(buffered_zip(&mut content)?, origin),
+            FileFormat::Zip => {
+                let result = buffered_zip(&mut content).and_then(|zip| self.read_zip(zip, origin));
+                return self.end_files(result);
+            }
             FileFormat::Text => return text::read(&mut content, origin, &mut self.records),
             FileFormat::Unusable(kind) => {
                 self.records.pass_over(origin, kind);

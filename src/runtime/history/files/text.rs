@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::io::{self, BufRead as _, BufReader, Read};
 
-use encoding_rs_io::DecodeReaderBytes;
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use hatui_parsers::history::{LogLine, take_time};
 use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
 use quoted_printable::ParseMode;
@@ -12,7 +12,8 @@ use super::journal::JournaldEntry;
 use super::meter::over_limit;
 use super::xml::EmbeddedXml;
 use crate::history::{
-    FileOrigin, LineDamage, LogFile, PastedLine, Records, Unusable, WrapMargin, begins_log_line, read_pasted,
+    FileOrigin, LineDamage, LogFile, PastedLine, Records, UnreadContent, Unusable, WrapMargin, begins_log_line,
+    read_pasted,
 };
 
 /// A file in a folder or an archive is skipped if so many bytes at its start have nothing that hatui reads.
@@ -24,6 +25,34 @@ const BLOCK_BYTES: usize = 32 << 10;
 /// A supportconfig has many files and outputs in one text. The line after this mark names the next one.
 const SECTION_MARK: &str = "#==[";
 
+/// A power loss leaves one run of NUL bytes in a line. A line with more runs than this has them between its characters.
+const MOST_NUL_RUNS: usize = 4;
+
+/// The lines of a text that have the same flaw.
+#[derive(Clone, Copy, Default)]
+struct FlawedLines {
+    count: usize,
+    first: usize,
+}
+
+impl FlawedLines {
+    fn add(&mut self, number: usize) {
+        if self.count == 0 {
+            self.first = number;
+        }
+        self.count += 1;
+    }
+
+    /// `None`: there are none.
+    fn place(self) -> Option<String> {
+        match self.count {
+            0 => None,
+            1 => Some(format!("line {}", self.first)),
+            count => Some(format!("{count} lines, from line {} on", self.first)),
+        }
+    }
+}
+
 /// What the line before has announced.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Announced {
@@ -32,6 +61,7 @@ enum Announced {
     Date,
 }
 
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent fact about the text")]
 struct TextScanner<'a> {
     records: &'a mut Records,
     origin: &'a FileOrigin,
@@ -45,9 +75,14 @@ struct TextScanner<'a> {
     /// Whether it has lines or sections for which the rest is read too.
     is_promising: bool,
     is_used: bool,
+    has_xml: bool,
     /// Whether the last header of a mail has announced that encoding.
     is_quoted_printable: bool,
     lines_with_nul: usize,
+    /// Those with bytes that the decoder has refused. They are read with U+FFFD in that place.
+    damaged: FlawedLines,
+    /// Those with NUL bytes between their characters. They are not read.
+    wide: FlawedLines,
     /// What it is if nothing in it is used.
     kind: Unusable,
 }
@@ -64,14 +99,19 @@ pub(super) fn read(content: &mut dyn Read, origin: &FileOrigin, records: &mut Re
         announced: if origin.name() == "date" { Announced::Date } else { Announced::Nothing },
         is_promising: origin.is_named,
         is_used: false,
+        has_xml: false,
         is_quoted_printable: false,
         lines_with_nul: 0,
+        damaged: FlawedLines::default(),
+        wide: FlawedLines::default(),
         kind: Unusable::Other,
     };
     let result = scanner.read_lines(content);
     scanner.read_block();
     scanner.end_section(origin.clone());
-    if !scanner.is_used && result.is_ok() {
+    if scanner.is_used {
+        scanner.name_flaws();
+    } else if result.is_ok() {
         let has_nul = scanner.kind == Unusable::Other && scanner.lines_with_nul > 0;
         scanner.records.pass_over(origin, if has_nul { Unusable::NulBytes } else { scanner.kind });
     }
@@ -95,11 +135,15 @@ fn mail_encoding(line: &[u8]) -> Option<&[u8]> {
 
 impl TextScanner<'_> {
     fn read_lines(&mut self, content: &mut dyn Read) -> io::Result<()> {
-        let mut lines = BufReader::new(DecodeReaderBytes::new(content));
+        // UTF-8 passes unchanged, with or without a byte order mark, so that its damage shows below.
+        let mut lines =
+            BufReader::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(content));
         let mut bytes = Vec::new();
         let mut searched = 0;
+        let mut number = 0;
         // A whole CIB can be one line.
         while lines.by_ref().take(MAX_DOCUMENT_BYTES as u64 + 1).read_until(b'\n', &mut bytes)? > 0 {
+            number += 1;
             while bytes.pop_if(|byte| matches!(byte, b'\n' | b'\r')).is_some() {}
             if self.is_quoted_printable {
                 if bytes.len() < BLOCK_BYTES && bytes.pop_if(|byte| *byte == b'=').is_some() {
@@ -110,12 +154,14 @@ impl TextScanner<'_> {
             if let Some(encoding) = mail_encoding(&bytes) {
                 self.is_quoted_printable = encoding.eq_ignore_ascii_case(b"quoted-printable");
             }
-            bytes.pop_if(|byte| *byte == 0);
-            // A power loss leaves a part of a line and NUL bytes before the next line.
-            let start = if bytes.contains(&0) { bytes.iter().rposition(|byte| *byte == 0) } else { None };
-            self.lines_with_nul += usize::from(start.is_some());
-            let rest = &bytes[start.map_or(0, |at| at + 1)..];
-            let text = str::from_utf8(rest).map_or_else(|_| String::from_utf8_lossy(rest), Cow::Borrowed);
+            let rest = self.without_nul(&bytes, number);
+            let text = str::from_utf8(rest).map_or_else(
+                |_| {
+                    self.damaged.add(number);
+                    String::from_utf8_lossy(rest)
+                },
+                Cow::Borrowed,
+            );
             for line in text.split('\r') {
                 self.records.check_room().map_err(over_limit)?;
                 self.add_row(&plain(line));
@@ -127,6 +173,39 @@ impl TextScanner<'_> {
             bytes.clear();
         }
         Ok(())
+    }
+
+    /// The part of a line that can be read. A power loss leaves a part of a line and NUL bytes before the next line.
+    fn without_nul<'b>(&mut self, line: &'b [u8], number: usize) -> &'b [u8] {
+        let line = line.strip_suffix(&[0]).unwrap_or(line);
+        if !line.contains(&0) {
+            return line;
+        }
+        self.lines_with_nul += 1;
+        let mut parts = line.split(|byte| *byte == 0);
+        if parts.clone().filter(|part| !part.is_empty()).count() > MOST_NUL_RUNS + 1 {
+            self.wide.add(number);
+            return &[];
+        }
+        parts.next_back().unwrap_or_default()
+    }
+
+    /// Says which lines of a text that is used were not read as they are.
+    fn name_flaws(&mut self) {
+        let name = self.origin.short_path();
+        if let Some(place) = self.damaged.place() {
+            self.records.add_gap(&format!("{name} is not UTF-8 in {place}: the damaged characters are replaced"));
+        }
+        if let Some(place) = self.wide.place() {
+            let cause =
+                format!("{name} has NUL bytes as in UTF-16 in {place}: save that part as UTF-8, to have it read");
+            if self.has_xml {
+                // What was appended to a CIB is probably a newer one.
+                self.records.add_unread_file(self.origin, UnreadContent::Cib(""), &cause);
+            } else {
+                self.records.add_gap(&cause);
+            }
+        }
     }
 
     fn add_row(&mut self, row: &str) {
@@ -217,7 +296,8 @@ impl TextScanner<'_> {
 
     fn end_xml(&mut self) {
         if let Some(xml) = self.xml.take() {
-            self.is_used |= xml.add_to(self.records, &self.log.origin);
+            self.has_xml |= xml.add_to(self.records, &self.log.origin);
+            self.is_used |= self.has_xml;
             self.is_promising |= self.is_used;
         }
     }

@@ -2,7 +2,7 @@
 
 use hatui_parsers::xml::MAX_DOCUMENT_BYTES;
 
-use crate::history::{FileOrigin, Records};
+use crate::history::{FileOrigin, Records, UnreadContent};
 
 const STATUS_ROOTS: [&str; 2] = ["pacemaker-result", "crm_mon"];
 
@@ -64,21 +64,18 @@ impl EmbeddedXml {
         };
         let name = origin.short_path();
         let kind = if is_status { "XML of crm_mon" } else { "a CIB" };
+        let mut refuse = |flaw: String| {
+            let cause = format!("{name} has {kind} {flaw}");
+            match self.root {
+                _ if is_status => records.add_unread_file(origin, UnreadContent::Status, &cause),
+                "cib" => records.add_unread_file(origin, UnreadContent::Cib(text), &cause),
+                _ => records.add_gap(&cause),
+            }
+        };
         match self.root {
             _ if !is_of_pacemaker => {}
-            _ if text.len() > MAX_DOCUMENT_BYTES => {
-                records.add_gap(&format!("{name} has {kind} of more than {} MiB", MAX_DOCUMENT_BYTES >> 20));
-            }
-            _ if !self.is_closed => {
-                records.add_gap(&format!("{name} has {kind} that is cut off: {} is missing", self.end_tag));
-            }
-            // The reader of logs has replaced it.
-            _ if let Some(index) = text.lines().position(|line| line.contains(char::REPLACEMENT_CHARACTER)) => {
-                let line = index + 1;
-                records.add_gap(&format!(
-                    "{name} has {kind} with a damaged character in its line {line}: save it as UTF-8"
-                ));
-            }
+            _ if text.len() > MAX_DOCUMENT_BYTES => refuse(format!("of more than {} MiB", MAX_DOCUMENT_BYTES >> 20)),
+            _ if !self.is_closed => refuse(format!("that is cut off: {} is missing", self.end_tag)),
             _ if is_status => records.add_status_file(origin, text),
             "cib" => records.add_cib_file(origin, text),
             "configuration" => records.add_cib_file(origin, &format!("<cib>{text}</cib>")),

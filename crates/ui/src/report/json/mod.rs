@@ -21,12 +21,23 @@ pub const VERSION: u32 = 2;
 
 /// The status of `cluster`, called `title`, at `now`: one object and a newline.
 pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp) -> String {
+    format!("{:#}\n", document(cluster, title, simulated, now))
+}
+
+/// The same for a cluster of which nothing was read. `why` is the headline.
+pub fn unknown_json(cluster: &Cluster, why: &str, now: Stamp) -> String {
+    let mut all = document(cluster, None, false, now);
+    all["headline"] = serde_json::json!(Text::new(why));
+    format!("{all:#}\n")
+}
+
+fn document(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp) -> serde_json::Value {
     let state = cluster.state();
     let status = state.status.as_deref();
     let source = state.source.as_ref();
     let quorum =
         state.quorum.as_ref().map(|quorum| membership::quorum(cluster, quorum, cluster.has_current_quorum(now)));
-    let all = serde_json::json!({
+    serde_json::json!({
         "hatui-status": VERSION,
         "at": rfc3339(now),
         "title": title.map(Text::new),
@@ -53,8 +64,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "links": current::links(cluster, now).then(|| membership::links(cluster)),
         "replication": current::replication(cluster, now).then(|| replication::replication(cluster)),
         "copies": replication::copies(cluster),
-    });
-    format!("{all:#}\n")
+    })
 }
 
 /// The cluster's name of a node; until that is known, the address given by the user.
