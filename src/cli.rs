@@ -1,18 +1,16 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
+//!
+//! The options of a command that the palette takes too are in `grammar`.
 
 mod agents;
 pub mod command;
 mod config;
-mod drill;
 mod from;
 mod history;
 mod monitoring;
 pub(crate) mod provision;
-pub(crate) mod query;
 pub(crate) mod repair;
-mod rolling;
 mod scope;
-mod seconds;
 mod status;
 
 use std::path::PathBuf;
@@ -21,14 +19,15 @@ use clap::{Args, ValueEnum};
 
 pub(crate) use agents::AgentsArgs;
 pub(crate) use config::ConfigArgs;
-pub(crate) use drill::DrillArgs;
 pub(crate) use from::{GivenFiles, RecordsNeed};
 pub(crate) use history::HistoryArgs;
 pub(crate) use monitoring::{CheckArgs, MetricsArgs, NotifyArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
-pub(crate) use rolling::{GateArgs, RollingArgs};
 pub(crate) use scope::options_with_value;
 pub(crate) use status::{PartArgs, StatusPart};
+
+use crate::grammar::seconds;
+pub(crate) use crate::grammar::{ActionArgs, ConfirmArgs, DrillArgs, GateArgs, LogsArgs, RollingArgs, WhyArgs, query};
 
 /// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.
 pub(crate) const VERSION: &str = env!("HATUI_VERSION");
@@ -103,75 +102,6 @@ pub enum ThemeChoice {
     Sixteen,
     /// No colours.
     None,
-}
-
-/// An action.
-#[derive(Debug, Clone, Args)]
-#[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
-pub struct ActionArgs {
-    /// Action in the syntax of crmsh or pcs.
-    #[arg(required = true, value_name = "WORDS")]
-    words: Vec<String>,
-    // Each of these options belongs to some verbs, whose help explains it.
-    #[arg(long, hide = true, value_name = "NODE")]
-    keep: Option<String>,
-    #[arg(long, hide = true)]
-    no_snapshot: bool,
-    #[arg(long, hide = true, alias = "master")]
-    promoted: bool,
-    /// Allow unknown agents, names and values.
-    #[arg(long, hide = true)]
-    force: bool,
-    #[arg(long, hide = true)]
-    off: bool,
-    #[arg(long = "all", hide = true)]
-    all_nodes: bool,
-    #[arg(long, hide = true)]
-    no_wait: bool,
-}
-
-impl ActionArgs {
-    /// Its words, as typed in the monitor.
-    pub fn words(self) -> Vec<String> {
-        let keep = self.keep.map(|node| format!("--keep {node}"));
-        let flags = [
-            ("--no-snapshot", self.no_snapshot),
-            ("--promoted", self.promoted),
-            ("--force", self.force),
-            ("--off", self.off),
-            ("--all", self.all_nodes),
-            ("--no-wait", self.no_wait),
-        ];
-        let flags = flags.into_iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag.to_owned());
-        self.words.into_iter().chain(keep).chain(flags).collect()
-    }
-}
-
-/// The confirmation of an action.
-#[derive(Debug, Clone, Default, Args)]
-pub struct ConfirmArgs {
-    /// Run the action without a prompt.
-    ///
-    /// Without this option, hatui asks on a terminal, and elsewhere only shows the preview.
-    #[arg(long)]
-    pub yes: bool,
-    /// Confirm a dangerous action by name.
-    ///
-    /// Give the name that the preview asks for, such as the node to fence, or a consequence such as
-    /// `data-loss:store`. Put several names in one pair of quotes. A wrong name is always refused.
-    #[arg(long, value_name = "NAME")]
-    pub confirm: Option<String>,
-    /// Confirm that the node is off.
-    ///
-    /// `stonith confirm` requires this. Check the node on site or by iLO/IPMI first. If the node
-    /// still runs, its services start twice and data is destroyed.
-    #[arg(long)]
-    pub seen_powered_off: bool,
-    /// Accept a possible loss of data or services.
-    ///
-    /// Required by the most dangerous actions.
-    #[arg(long)]
-    pub i_know_what_this_does: bool,
 }
 
 /// A sudo, by the rules that it accepts.

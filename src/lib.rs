@@ -14,7 +14,7 @@ pub mod runtime;
 pub mod transport;
 
 use hatui_action::{action, edit, forecast, sequence, situation, syntax};
-use hatui_app::{app, pages, session, text};
+use hatui_app::{app, grammar, pages, session, text};
 use hatui_base::{format, input, secrets, spelling, steps, wire};
 use hatui_history as history;
 use hatui_model::{model, observe};

@@ -10,8 +10,8 @@ use super::provision::Provision;
 use super::query::QueryArgs;
 use super::repair::{MachineDemo, RebuildArgs, ReplaceDiskArgs, TokenArgs};
 use super::{
-    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, MetricsArgs,
-    NotifyArgs, Options, PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
+    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, LogsArgs,
+    MetricsArgs, NotifyArgs, Options, PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, WhyArgs, from, scope,
 };
 
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
@@ -167,29 +167,12 @@ pub enum CliCommand {
     ///
     /// hatui prints the cause, the evidence and the fix for each open incident. For a resource, it also prints the scheduler's
     /// reasons for each node.
-    Why {
-        /// Resource or node; by default the whole cluster.
-        #[arg(value_name = "RESOURCE|NODE")]
-        resource: Option<String>,
-        /// Print how the files of a failed operation differ from those on the other node.
-        #[arg(long, conflicts_with = "json")]
-        diff: bool,
-        /// Source and output format.
-        #[command(flatten)]
-        query: QueryArgs,
-    },
+    Why(WhyArgs),
     /// Print the latest log lines of a node, or about a resource.
     ///
     /// hatui reads the journal or the log files. It prints the messages of Pacemaker and the resource agents (notice and
     /// above), those of Corosync, and the kernel's messages about DRBD.
-    Logs {
-        /// Node or resource.
-        #[arg(value_name = "NODE|RESOURCE")]
-        name: String,
-        /// Source and output format.
-        #[command(flatten)]
-        query: QueryArgs,
-    },
+    Logs(LogsArgs),
     /// List past incidents, each with its cause and its downtime.
     ///
     /// It reads the scheduler inputs, the logs and the fence history of all nodes, and needs root there. hatui need not have

@@ -83,7 +83,7 @@ pub struct RebuildArgs {
     pub(crate) name: String,
     /// State gone:NODE, or accept untested-fencing.
     ///
-    /// The first says that the old machine is gone for good. For both, repeat the option or use a comma.
+    /// The first says that the old machine is gone for good. For both, repeat the option, use a comma, or put them in one pair of quotes.
     #[arg(long, value_name = "NAME", value_delimiter = ',')]
     pub(crate) confirm: Vec<String>,
     /// Erase a disk that is not blank; the refusal has the value.

@@ -7,12 +7,14 @@ use clap::CommandFactory as _;
 use clap::error::{ContextKind, ErrorKind};
 
 use super::help::{self, HelpRequest, begins_verb};
-use super::provision::repair;
-use super::{edit_words, near_misses, parser_error, reading_verbs, rolling};
+use super::{edit_words, reading_verbs};
+use crate::action::Confirmation;
 use crate::app::{DETAIL_OPTIONS, shown_by};
-use crate::cli::command::Cli;
+use crate::cli::command::{Cli, CliCommand};
 use crate::cli::options_with_value;
 use crate::error::UserError;
+use crate::grammar::mistake::{self, UsageMistake};
+use crate::grammar::{near_misses, with_bare_wait};
 use crate::model::units::joined;
 use crate::spelling::closest;
 use crate::syntax::{nearest, usage_with};
@@ -28,6 +30,8 @@ pub(super) struct Arguments {
     lacks_scenario: bool,
     /// Whether an action was typed without `run`.
     pub(super) is_run_implied: bool,
+    /// Whether `plan` was typed before a verb that is a subcommand, and has become its `--dry-run`.
+    pub(super) is_plan_of_subcommand: bool,
     /// What else the words can mean.
     pub(super) tip: Option<&'static str>,
     /// The help that is asked for, unless it is that of a subcommand, which clap prints.
@@ -46,9 +50,16 @@ impl Arguments {
         if typed.get(1..).is_some_and(|words| words == ["provision", "--demo"]) {
             typed.splice(1.., ["demo", "provision"].map(OsString::from));
         }
-        let help = HelpRequest::asked(&operand_text(&typed), &typed);
+        let mut help = HelpRequest::asked(&operand_text(&typed), &typed);
+        if let Some(subcommand) = help.as_ref().and_then(HelpRequest::subcommand) {
+            let flag = if typed.iter().any(|word| word == "-h") { "-h" } else { "--help" };
+            typed.splice(1.., [subcommand, flag].map(OsString::from));
+            help = None;
+        }
+        let is_plan = first_operand(&typed).is_some_and(|command| command.word == "plan");
+        let is_subcommand_verb = translate_subcommand_verb(&mut typed);
         // The user's own command follows `--`, and is not translated.
-        let end = translate_sequence(&mut typed).then(|| typed.iter().position(|word| word == "--")).flatten();
+        let end = is_subcommand_verb.then(|| typed.iter().position(|word| word == "--")).flatten();
         let own_command = typed.split_off(end.unwrap_or(typed.len()));
         let tip = reading_verbs::tip(&operand_text(&typed));
         let is_restore = translate_backup_verb(&mut typed);
@@ -82,7 +93,7 @@ impl Arguments {
             _ => {}
         }
         let typed = [edit_words::after_options(&typed).unwrap_or(typed), own_command].concat();
-        Self { typed, lacks_scenario, is_run_implied, tip, help }
+        Self { typed, lacks_scenario, is_run_implied, is_plan_of_subcommand: is_plan && is_subcommand_verb, tip, help }
     }
 
     /// The error for a command line that `parse` has refused. Its words can be a command of pcs or crmsh that hatui lacks.
@@ -90,7 +101,10 @@ impl Arguments {
         let operands = operand_text(&self.typed);
         let command = operands.strip_prefix("run ").unwrap_or(&operands);
         let help = help::command_for(if self.is_run_implied { command } else { &operands });
-        super::native::lacking_command(command).unwrap_or_else(|| parser_error::translate(error, &help))
+        super::native::lacking_command(command).unwrap_or_else(|| {
+            let UsageMistake { what, fix } = mistake::describe(error, &help);
+            UserError::usage(what, fix)
+        })
     }
 
     pub(super) fn is_check(&self) -> bool {
@@ -98,25 +112,26 @@ impl Arguments {
     }
 
     pub(super) fn parse(&self) -> Result<Cli, clap::Error> {
-        let mut root = help::with_examples(help::command()).mut_subcommands(with_bare_wait);
+        let mut root = help::with_examples(help::command())
+            .mut_subcommands(|command| if help::takes_action(&command) { with_bare_wait(command) } else { command });
         if self.lacks_scenario {
             let error = root.error(ErrorKind::InvalidValue, "--demo needs a scenario here");
             let fix = "put --demo last, or name a scenario from `hatui demo --list`";
-            return Err(parser_error::with_fix(error, fix.to_owned()));
+            return Err(mistake::with_fix(error, fix.to_owned()));
         }
-        let mut typed = self.typed.clone();
-        loop {
-            match Cli::parse_in_scope(root.clone(), &typed) {
-                Err(error) if near_misses::lower_keyword(&error, &mut typed) => {}
-                result => return result.map_err(|error| near_misses::with_tip(self.with_action_tip(error), &typed)),
-            }
+        let parsed = near_misses::parse_in_any_case(&self.typed, |typed| Cli::parse_in_scope(root.clone(), typed));
+        let mut cli = parsed.map_err(|error| near_misses::with_tip(self.with_action_tip(error), &self.typed))?;
+        // As for an action, one `--confirm` can have several names. clap knows only one separator.
+        if let Some(CliCommand::Rebuild(args)) = &mut cli.command {
+            args.confirm = Confirmation::names_in(&args.confirm.join(" ")).into_iter().collect();
         }
+        Ok(cli)
     }
 
     /// Gives the error for a mistyped action, such as `hatui start web`, that action as its fix.
     fn with_action_tip(&self, error: clap::Error) -> clap::Error {
         match error.get(ContextKind::InvalidSubcommand).and_then(|_| self.similar_action()) {
-            Some(usage) => parser_error::with_fix(error, format!("hatui {usage}")),
+            Some(usage) => mistake::with_fix(error, format!("hatui {usage}")),
             None => error,
         }
     }
@@ -146,7 +161,7 @@ fn lower_command(typed: &mut [OsString]) {
 }
 
 /// Replaces a verb such as `cluster rolling` with its subcommand. Returns whether the command is one of these.
-fn translate_sequence(typed: &mut Vec<OsString>) -> bool {
+fn translate_subcommand_verb(typed: &mut Vec<OsString>) -> bool {
     let positions = operand_positions(typed);
     let operands: Vec<&str> = positions.iter().map(|position| typed[*position].to_str().unwrap_or_default()).collect();
     let before = usize::from(matches!(operands.first(), Some(&("plan" | "run"))));
@@ -154,13 +169,10 @@ fn translate_sequence(typed: &mut Vec<OsString>) -> bool {
         operands.first() == Some(&"plan"),
         operands.get(before..before + 2).unwrap_or_default().join(" ").to_lowercase(),
     );
-    let Some(row) = rolling::help().chain(repair::help()).find(|own| own.names.contains(&verb.as_str())) else {
+    let Some(subcommand) = help::subcommand_of(&verb) else {
         return operands.first() == Some(&"rolling");
     };
-    typed[positions[before + 1]] = match row.names[0] {
-        "corosync show" => "corosync-conf".into(),
-        name => name.split(' ').next_back().unwrap_or(name).into(),
-    };
+    typed[positions[before + 1]] = subcommand.into();
     if is_preview {
         typed.insert(positions[before + 1] + 1, DRY_RUN.into());
     }
@@ -227,17 +239,6 @@ fn takes_command_as_scenario(typed: &[OsString], demo: usize) -> bool {
     let Some([option, value, ..]) = typed.get(demo..) else { return false };
     let is_command = value != "provision" && Cli::command().find_subcommand(value).is_some();
     option == "--demo" && (is_command || is_action_at(typed, demo + 1))
-}
-
-/// Lets an action have `--wait` without a time, as in pcs. hatui always waits for the result.
-fn with_bare_wait(command: clap::Command) -> clap::Command {
-    if !help::takes_action(&command) {
-        return command;
-    }
-    command.mut_arg("wait", |wait| {
-        let default = wait.get_default_values().to_vec();
-        wait.num_args(0..=1).default_missing_values(default)
-    })
 }
 
 /// An argument that is neither an option nor the value of one.

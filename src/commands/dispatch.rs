@@ -78,7 +78,8 @@ fn execute(
     let written = output_queue::finish();
     let code = outcome?;
     super::printed(written)?;
-    Ok(code)
+    // A dry run of a repair exits with 1 if it has steps. For `plan`, that is the answer "possible".
+    Ok(if arguments.is_plan_of_subcommand && code == ExitCode::from(1) { ExitCode::SUCCESS } else { code })
 }
 
 /// These commands keep their working directory. A drill does for its client, and leaves out the faults that would unmount it.
@@ -127,7 +128,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::WhatIf { question, names, query }) => {
             what_if::what_if(context, question, &names, &query).await?
         }
-        Some(CliCommand::Why { resource, diff, query }) => why::why(context, resource.as_deref(), diff, &query).await?,
+        Some(CliCommand::Why(args)) => why::why(context, args.resource.as_deref(), args.diff, &args.query).await?,
         Some(CliCommand::Rolling(args)) => Box::pin(rolling::rolling(context, &args)).await?,
         Some(CliCommand::Drill(args)) => Box::pin(drill::drill(context, &args)).await?,
         Some(CliCommand::Wait(args)) => Box::pin(gates::wait(context, None, &args)).await?,
@@ -136,7 +137,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Token(args)) => Box::pin(corosync::set_token(context, &args)).await?,
         Some(CliCommand::ReplaceDisk(args)) => Box::pin(repair::replace_disk(context, &args)).await?,
         Some(CliCommand::Rebuild(args)) => Box::pin(repair::rebuild(context, &args)).await?,
-        Some(CliCommand::Logs { name, query }) => logs::logs(context, &name, &query).await?,
+        Some(CliCommand::Logs(args)) => logs::logs(context, &args.name, &args.query).await?,
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(CliCommand::Connect { nodes, close: true, .. }) => connect::close(context, &nodes).await?,

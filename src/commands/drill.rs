@@ -25,7 +25,6 @@ use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::refuse_suspension;
 use crate::runtime::record_files::{RecordFiles, check_report_file, load_drill_terms};
 use crate::runtime::stream::{Stream, print_notice};
-use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::drill::script::{Drill, DrillTerms};
 use crate::sequence::mark;
@@ -77,13 +76,6 @@ pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<E
     Ok(outcome?)
 }
 
-fn faults(args: &DrillArgs) -> Vec<DrillFault> {
-    if args.only.is_empty() {
-        return DrillFault::usual().collect();
-    }
-    DrillFault::ALL.into_iter().filter(|fault| args.only.iter().any(|word| word == fault.word())).collect()
-}
-
 pub(super) fn own_identity() -> Vec<Text> {
     let files = ["/proc/sys/kernel/random/boot_id", "/etc/machine-id"].into_iter();
     files.filter_map(|path| Some(Text::new(std::fs::read_to_string(path).ok()?.trim()))).collect()
@@ -99,7 +91,7 @@ async fn open_stage(
     let target = context.cluster_or_scenario(&args.query).await?;
     let fleet = target.demo.is_none().then(|| context.fleet(FLEET_WAIT)).transpose()?;
     let mut monitor = watch::session(context, target, fleet)?;
-    monitor.app.drill_on_stage(own_identity(), wanted, &faults(args));
+    monitor.app.drill_on_stage(own_identity(), wanted, &args.faults());
     monitor.app.session.set_drill_terms(terms);
     match watch::show(monitor).await? {
         Some(NextScreen::Cluster(name)) => Box::pin(watch::run_monitor(&context.with_cluster(&name))).await,
@@ -172,7 +164,7 @@ impl DrillCall<'_> {
 
         let session = &mut self.session.inner;
         load_drill_terms(session, self.args.max_pause.map(Duration::from_secs));
-        session.preview_drill(&faults(self.args));
+        session.preview_drill(&self.args.faults());
         let mut progress = self.context.progress_lines();
         progress.status("checking the cluster…");
         while self.session.inner.drill().is_some_and(|drill| !drill.is_previewed()) {

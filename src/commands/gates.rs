@@ -34,17 +34,9 @@ const SHORTEST_PROMPT: Duration = Duration::from_secs(20);
 
 type GateAnswer = Result<WholeCluster, NotWhole>;
 
-/// The gaps that `--allow` names.
-pub(super) fn allowed(names: &[String]) -> Result<GapTolerance, UserError> {
-    let mistake =
-        |why: String| UserError::usage(format!("invalid --allow: {why}"), "`hatui cluster wait` names the gaps");
-    let names = names.iter().map(|name| GapTolerance::check_name(name).map_err(mistake));
-    Ok(GapTolerance::of(names.collect::<Result<Vec<_>, _>>()?))
-}
-
 /// Waits until this node may go, or without one until the cluster is whole.
 pub(super) async fn wait(context: &Context, node: Option<&str>, args: &GateArgs) -> Result<ExitCode, UserError> {
-    let gate = GateQuestion { node: node.map(NodeName::new), allowed: allowed(&args.allow)? };
+    let gate = GateQuestion { node: node.map(NodeName::new), allowed: GapTolerance::of(&args.allow) };
     let (timeout, began) = (Duration::from_secs(args.timeout), instant());
     let context = &Context { prompt_limit: Some(timeout.max(SHORTEST_PROMPT)), ..context.clone() };
     let mut session = context.session(&args.query, false).await?;

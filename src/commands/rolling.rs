@@ -1,14 +1,12 @@
 //! `hatui cluster rolling`: runs a command on one node after the other, as `R` does in the monitor.
 
-use core::time::Duration;
 use std::process::ExitCode;
 
 use super::confirmation::NOT_CONFIRMED;
 use super::output::prose_width;
-use super::{Context, gates, print, print_json_error, require_status};
+use super::{Context, print, print_json_error, require_status};
 use crate::cli::RollingArgs;
 use crate::error::UserError;
-use crate::model::NodeName;
 use crate::model::tools::run_mark::RunKind;
 use crate::pages::patching as patching_page;
 use crate::report::rolling::rolling_json;
@@ -20,15 +18,13 @@ use crate::runtime::record_files::{RecordFiles, check_report_file};
 use crate::runtime::stream::Stream;
 use crate::sequence::drill::client::ClientChoice;
 use crate::sequence::rolling::client::{ClientOffer, ClientStanding, EarlyRequests};
-use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
+use crate::sequence::rolling::order::{Continuation, PatchOrder};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::session::ClusterEvent;
-use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::text::{CommandLayout, Line, PageBuilder};
 
 pub(super) async fn rolling(context: &Context, args: &RollingArgs) -> Result<ExitCode, UserError> {
-    let order = order_of(args)?;
-    order.check().map_err(|mistake| UserError::usage(mistake, "hatui cluster rolling -h"))?;
+    let order = args.order().map_err(|mistake| UserError::usage(mistake, "hatui cluster rolling -h"))?;
     args.report.as_deref().map(check_report_file).transpose()?;
     if context.client.is_some() {
         context.client_choice(None, &[])?;
@@ -42,28 +38,6 @@ pub(super) async fn rolling(context: &Context, args: &RollingArgs) -> Result<Exi
     }
     session.stop().await;
     outcome
-}
-
-fn order_of(args: &RollingArgs) -> Result<PatchOrder, UserError> {
-    let given = [
-        (args.abandon, Continuation::Abandon),
-        (args.retry, Continuation::Retry),
-        (args.skip_command, Continuation::SkipCommand),
-        (args.resume, Continuation::Resume),
-    ];
-    let limits = PatchLimits {
-        command_time: args.command_timeout.map(Duration::from_secs),
-        pause: args.max_pause.map(Duration::from_secs),
-        soak: args.soak.map(Duration::from_secs),
-        allowed: gates::allowed(&args.allow)?,
-    };
-    Ok(PatchOrder {
-        limits,
-        nodes: args.names.iter().map(|name| NodeName::new(name)).collect(),
-        reboot: args.reboot.as_deref().and_then(RebootPolicy::named),
-        command: args.command.iter().cloned().collect(),
-        continuation: given.into_iter().find_map(|(is_given, way)| is_given.then_some(way)).unwrap_or_default(),
-    })
 }
 
 struct RollingCall<'a> {
@@ -214,45 +188,4 @@ impl RollingCall<'_> {
     fn write(&self, lines: Vec<Line>) {
         Stream::for_people(self.args.query.json).show(&self.context.render(lines));
     }
-}
-
-/// The rows in the table of the verbs.
-pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
-    const ROLLING: &[HelpTerm] = &[
-        term("NODE", "Nodes to work on; by default all"),
-        term("COMMAND", "Runs as root on each node, without a shell and without input"),
-        term("--reboot WHEN", "never (default), if-needed or always"),
-        term("--resume", "Resume a stopped run"),
-        term("--retry", "Resume, and repeat the command that failed"),
-        term("--skip-command", "Resume, and skip the command that failed"),
-        term("--abandon", "Forget a stopped run"),
-        term("--allow CHECK", "Ignore a failed check that has stopped the run"),
-        term("--max-pause SECONDS", "Stop if a service is down for longer"),
-        term("--soak SECONDS", "Wait before the next node (default: 30 to 300)"),
-        term("--client TARGET", "Send test requests there; `none` sends none"),
-        term("--command-timeout SECONDS", "Stop waiting for the command; never kill it"),
-        term("--report FILE", "Write the report as Markdown"),
-        term("--dry-run", "Only show the preview"),
-        term("--yes", "Begin without a prompt"),
-    ];
-    const GATE: &[HelpTerm] = &[
-        term("--timeout SECONDS", "Longest time to wait (default: 600)"),
-        term("--allow CHECK", "Ignore a failed check that the output names"),
-    ];
-
-    let verb = |name, arguments: &str, description, examples, terms| VerbHelp {
-        kind: VerbKind::Sequence,
-        names: vec![name],
-        arguments: arguments.to_owned(),
-        description,
-        examples,
-        terms,
-    };
-    let rolling: &[&str] = &["--reboot if-needed -- /root/upgrade.sh", "--resume"];
-    [
-        verb(PatchOrder::VERB, "[NODE...] -- COMMAND...", "run a command on one node at a time", rolling, ROLLING),
-        verb("cluster wait", "", "wait until the cluster is fully redundant", &["--timeout 10min"], GATE),
-        verb("node may-go", "NODE", "wait until a node may leave the cluster", &["ha-node-1"], GATE),
-    ]
-    .into_iter()
 }

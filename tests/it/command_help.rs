@@ -60,13 +60,15 @@ fn every_spelling_of_every_verb_has_valid_examples() {
                 // The tests of the program run these.
                 (VerbKind::Reading, CliCommand::Status { .. } | CliCommand::Config(_) | CliCommand::Agents(_))
                 | (
-                    VerbKind::Repair,
+                    VerbKind::Subcommand(_),
                     CliCommand::CorosyncConf(_)
                     | CliCommand::Token(_)
                     | CliCommand::ReplaceDisk(_)
-                    | CliCommand::Rebuild(_),
+                    | CliCommand::Rebuild(_)
+                    | CliCommand::Rolling(_)
+                    | CliCommand::Wait(_)
+                    | CliCommand::MayGo { .. },
                 )
-                | (VerbKind::Sequence, CliCommand::Rolling(_) | CliCommand::Wait(_) | CliCommand::MayGo { .. })
                 | (VerbKind::Saving, CliCommand::Config(_))
                 | (VerbKind::StoredEdit, CliCommand::Run { .. }) => {}
                 (_, other) => panic!("{example}: {other:?}"),

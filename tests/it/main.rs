@@ -53,6 +53,7 @@ mod navigation;
 mod node_identity;
 mod node_programs;
 mod obstacles;
+mod one_grammar;
 mod open_incident;
 mod ordinary_states;
 mod outage_laws;

@@ -39,8 +39,12 @@ fn every_verb_has_its_own_page_with_an_example() {
     let home = Home::new("verb-help");
     for verb in VERBS.iter() {
         let name = verb.names[0];
-        let page = screen(&home, &format!("{name} --help"));
-        assert!(page.contains(&verb.usage(name)) && page.contains(&verb.example_lines(name)[0]), "{page}");
+        let (page, usage) = match verb.kind {
+            // Its `--help` is the long page of the subcommand.
+            VerbKind::Subcommand(_) => (screen(&home, &format!("{name} -h")), verb.usage(&format!("{name} [OPTIONS]"))),
+            _ => (screen(&home, &format!("{name} --help")), verb.usage(name)),
+        };
+        assert!(page.contains(&usage) && page.contains(&verb.example_lines(name)[0]), "{page}");
     }
 }
 
@@ -58,6 +62,33 @@ fn all_ways_to_ask_lead_to_the_same_page() {
     for call in ["help resource move", "resource help move", "plan resource move -h", "resource move web --yes -h"] {
         assert_eq!(screen(&home, call), verb, "{call}");
     }
+}
+
+#[test]
+fn verb_that_is_a_subcommand_has_the_page_of_that_subcommand() {
+    let home = Home::new("one-page");
+    let page = |call: String| hatui(&home, &call.replace(' ', "|")).out;
+    for verb in VERBS.iter() {
+        let VerbKind::Subcommand(subcommand) = verb.kind else { continue };
+        let (short, long) = (page(format!("{subcommand} -h")), page(format!("{subcommand} --help")));
+        assert!(long.contains("Exit codes"), "{long}");
+        for name in &verb.names {
+            assert_eq!(page(format!("{name} -h")), short, "{name}");
+            for call in [format!("{name} --help"), format!("help {name}"), format!("plan {name} --help")] {
+                assert_eq!(page(call), long, "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn plan_of_a_repair_has_the_exit_codes_of_plan() {
+    let home = Home::new("plan-repair");
+    let code = |call: &str| hatui(&home, &format!("{call} --demo two-nodes").replace(' ', "|")).code;
+    for repair in ["corosync token 20000", "drbd replace-disk store ha-node-2"] {
+        assert_eq!((code(&format!("plan {repair}")), code(&format!("{repair} --dry-run"))), (0, 1), "{repair}");
+    }
+    assert_eq!(code("plan drbd replace-disk nothing ha-node-2"), 2);
 }
 
 #[test]

@@ -19,11 +19,12 @@
 #![allow(missing_docs, reason = "most items are public only for the other crates of hatui")]
 
 use hatui_action::{action, edit, forecast, sequence, situation, syntax};
-use hatui_base::{secrets, spelling, wire};
+use hatui_base::{input, secrets, spelling, wire};
 use hatui_history as history;
 use hatui_model::{model, observe};
 
 pub mod app;
+pub mod grammar;
 pub mod pages;
 pub mod session;
 pub mod text;

@@ -6,6 +6,7 @@ use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction, Command, CommandFactory as _};
 use clap_complete::Shell;
 
+use super::subcommand_of;
 use super::table::{self, VERBS};
 use crate::cli::command::Cli;
 use crate::commands::demo::WIZARDS;
@@ -77,7 +78,9 @@ fn with_verbs(root: &Command, mut parent: Command, prefix: &str) -> Command {
         let name = format!("{prefix}{word}");
         let summary = table::summary(root, &name).unwrap_or_default();
         let mut command = Command::new(word).about(summary).disable_help_subcommand(true);
-        if let Some(verb) = table::verb(&name) {
+        if let Some(subcommand) = subcommand_of(&name).and_then(|subcommand| root.find_subcommand(subcommand)) {
+            command = subcommand.clone().name(word);
+        } else if let Some(verb) = table::verb(&name) {
             let shared = table::shared_options(root, verb.kind).map(|option| option.clone().hide(false));
             command = command.args(verb.terms.iter().filter_map(option)).args(shared);
         }

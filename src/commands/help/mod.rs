@@ -5,6 +5,7 @@
 mod completion;
 mod exit_codes;
 mod pages;
+mod subcommand_verbs;
 mod table;
 
 use std::ffi::OsString;
@@ -16,6 +17,7 @@ use clap::{Command, CommandFactory as _};
 pub(super) use completion::{cluster_names, completion_script};
 pub use exit_codes::exit_codes;
 pub(super) use pages::with_examples;
+pub(super) use subcommand_verbs::subcommand_of;
 pub use table::{CommandGroup, TASKS, VERBS, examples, summary};
 
 use crate::cli::command::Cli;
@@ -66,6 +68,11 @@ impl HelpRequest {
             [] => Some(Self::Whole),
             ["plan" | "run", action @ ..] | action => topic(&action.join(" ")).map(Self::Topic),
         }
+    }
+
+    /// The subcommand whose page is meant, if the topic is a verb that stands for one.
+    pub(super) fn subcommand(&self) -> Option<&'static str> {
+        if let Self::Topic(name) = self { subcommand_of(name) } else { None }
     }
 
     pub(super) fn for_bare_noun(operands: &str) -> Option<Self> {

@@ -105,8 +105,6 @@ fn verb_page(root: &Command, name: &str, verb: &VerbHelp) -> String {
     let more = match verb.kind {
         VerbKind::Reading => "All options: hatui status --help, hatui config --help, hatui agents --help",
         VerbKind::Saving => "To restore it: hatui config restore -h. All options: hatui config --help",
-        VerbKind::Sequence => "All options: hatui rolling --help, hatui wait --help, hatui may-go --help",
-        VerbKind::Repair => "More: hatui token --help, hatui replace-disk --help, hatui rebuild --help",
         _ => "hatui shows a preview and asks first. More options: hatui run --help",
     };
     paragraphs([
@@ -144,6 +142,10 @@ fn with_examples_below(parent: Command, path: &str) -> Command {
             let short = format!("{examples}. All actions: hatui{path} --help");
             return command.after_help(short).after_long_help(paragraphs([long, all_actions()]));
         }
+        let command = match table::verb_of_subcommand(path.trim_start()) {
+            Some(verb) => command.override_usage(verb.usage(&format!("{} [OPTIONS]", verb.names[0]))),
+            None => command,
+        };
         with_examples_below(command.after_help(examples).after_long_help(long), &path)
     })
 }
@@ -158,9 +160,9 @@ fn exit_code_list(name: &str) -> String {
 /// Each effect once, in its first spelling.
 fn all_actions() -> String {
     let mut effects = BTreeSet::new();
-    let changing = VERBS.iter().filter(|verb| {
-        !matches!(verb.kind, VerbKind::Reading | VerbKind::Saving | VerbKind::Sequence | VerbKind::Repair)
-    });
+    let changing = VERBS
+        .iter()
+        .filter(|verb| !matches!(verb.kind, VerbKind::Reading | VerbKind::Saving | VerbKind::Subcommand(_)));
     let verbs = changing.filter(|verb| effects.insert(verb.description));
     let usages = verbs.filter_map(|verb| Some(format!("{} {}", verb.names.first()?, verb.arguments)));
     let mut lines: Vec<_> = usages.map(|usage| usage.trim_end().to_owned()).collect();

@@ -4,8 +4,8 @@ use std::sync::LazyLock;
 
 use clap::{Arg, Command};
 
-use crate::commands::provision::repair;
-use crate::commands::{backup, reading_verbs, rolling};
+use super::subcommand_verbs;
+use crate::commands::{backup, reading_verbs};
 use crate::model::units::capitalized;
 use crate::syntax::help::{VerbHelp, VerbKind, changing_verbs};
 
@@ -79,7 +79,7 @@ pub const TASKS: &[CommandGroup] = &[
     },
 ];
 
-/// The examples of the subcommands.
+/// The examples of the subcommands. One that is also a verb has those of the verb.
 const EXAMPLES: &[&str] = &[
     "status --node ha-node-1",
     "status resources web",
@@ -97,13 +97,6 @@ const EXAMPLES: &[&str] = &[
     "events --follow",
     "plan node standby ha-node-1",
     "run --yes resource move web ha-node-2",
-    "rolling --reboot if-needed -- /root/upgrade.sh",
-    "wait --timeout 10min",
-    "may-go ha-node-1",
-    "corosync-conf",
-    "token 5000",
-    "rebuild ha-node-2 --confirm gone:ha-node-2",
-    "replace-disk store ha-node-2",
     "drill --dry-run",
     "drill --only move,power --client http://shop.example/ --report drill.md",
     "drill --stage",
@@ -129,12 +122,7 @@ const EXAMPLES: &[&str] = &[
 
 /// Every verb, from the tables that parse them.
 pub static VERBS: LazyLock<Vec<VerbHelp>> = LazyLock::new(|| {
-    reading_verbs::help()
-        .chain([backup::help()])
-        .chain(changing_verbs())
-        .chain(rolling::help())
-        .chain(repair::help())
-        .collect()
+    reading_verbs::help().chain([backup::help()]).chain(changing_verbs()).chain(subcommand_verbs::help()).collect()
 });
 
 /// What a subcommand, noun or verb is for, in one line.
@@ -162,12 +150,20 @@ fn noun_summary(noun: &str) -> Option<&'static str> {
 
 /// The examples of a subcommand, such as `status` or `provision plan`.
 pub fn examples(name: &str) -> Vec<String> {
+    if let Some(verb) = verb_of_subcommand(name) {
+        return verb.example_lines(verb.names[0]);
+    }
     let own = EXAMPLES.iter().filter(|line| **line == name || after(name, line).is_some());
     own.map(|line| format!("hatui {line}")).collect()
 }
 
 pub(super) fn verb(name: &str) -> Option<&'static VerbHelp> {
     VERBS.iter().find(|verb| verb.names.contains(&name))
+}
+
+/// The verb that stands for a subcommand, as `node rebuild` does for `rebuild`.
+pub(super) fn verb_of_subcommand(name: &str) -> Option<&'static VerbHelp> {
+    VERBS.iter().find(|verb| matches!(verb.kind, VerbKind::Subcommand(own) if own == name))
 }
 
 /// Whether verbs follow these words, as after `resource` and `resource op`. `config` has verbs too, but is a subcommand.
@@ -184,7 +180,7 @@ pub(super) fn after<'a>(noun: &str, name: &'a str) -> Option<&'a str> {
 pub(super) fn task_of(kind: VerbKind) -> &'static str {
     match kind {
         VerbKind::Reading => LOOK,
-        VerbKind::Action | VerbKind::Sequence | VerbKind::Repair => OPERATE,
+        VerbKind::Action | VerbKind::Subcommand(_) => OPERATE,
         VerbKind::Saving | VerbKind::Edit | VerbKind::StoredEdit => CONFIGURE,
     }
 }
@@ -198,9 +194,9 @@ pub(super) fn demo_option() -> Arg {
 /// The most used options of all such verbs, without the global ones.
 pub(super) fn shared_options(root: &Command, kind: VerbKind) -> impl Iterator<Item = &Arg> {
     let ids: &[&str] = match kind {
-        VerbKind::Reading | VerbKind::Saving | VerbKind::Repair => &["demo"],
+        VerbKind::Reading | VerbKind::Saving => &["demo"],
         VerbKind::Action | VerbKind::StoredEdit => &["yes", "confirm", "json", "demo"],
-        VerbKind::Sequence => &["json", "demo"],
+        VerbKind::Subcommand(_) => &[],
         VerbKind::Edit => &["force", "yes", "confirm", "json", "demo"],
     };
     let all = root.find_subcommand("run").into_iter().flat_map(Command::get_arguments);

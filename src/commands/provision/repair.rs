@@ -27,7 +27,6 @@ use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, LocalHost, Purpose, RepairRun, made_by_hand, refuse_read_only};
 use crate::runtime::stream::print_notice;
 use crate::sim::machines::SimulatedMachines;
-use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 
 /// The selected nodes, as they were read.
 pub(super) struct ReadNodes {
@@ -218,44 +217,4 @@ pub(in crate::commands) async fn rebuild(context: &Context, args: &RebuildArgs) 
         machines.reinstall(&args.name, &["pacemaker", "crmsh", "drbd-utils", "nginx"]);
     };
     run(context, &args.repair, request, reinstall).await
-}
-
-/// The rows in the table of the verbs.
-pub(in crate::commands) fn help() -> impl Iterator<Item = VerbHelp> {
-    const DRY_RUN: HelpTerm = term("--dry-run", "Only show the preview");
-    const YES: HelpTerm = term("--yes", "Begin without a prompt");
-    const TOKEN: &[HelpTerm] = &[
-        term("MS", "Token timeout in milliseconds, as in corosync.conf"),
-        term("--consensus MS", "Also set the consensus timeout"),
-        term("--confirm lower-token", "Accept a lower token"),
-        DRY_RUN,
-        YES,
-    ];
-    const DISK: &[HelpTerm] =
-        &[term("NODE", "Node with the new disk"), term("--erase DISK", "Erase a disk that is not blank"), DRY_RUN, YES];
-
-    const NODE: &[HelpTerm] = &[
-        term("NODE", "Node whose machine is new"),
-        term("--confirm gone:NODE", "State that the old machine is gone for good"),
-        term("--erase DISK", "Erase a disk that is not blank"),
-        DRY_RUN,
-        YES,
-    ];
-
-    let verb = |names: &[&'static str], arguments: &str, description, examples, terms| VerbHelp {
-        kind: VerbKind::Repair,
-        names: names.to_vec(),
-        arguments: arguments.to_owned(),
-        description,
-        examples,
-        terms,
-    };
-    let show: &[&str] = &[""];
-    [
-        verb(&["corosync show", "cluster corosync"], "", "print corosync.conf of each node", show, &[][..]),
-        verb(&["corosync token"], "MS", "change the token timeout without a restart", &["5000"], TOKEN),
-        verb(&["drbd replace-disk"], "RESOURCE NODE", "copy a resource to a blank disk", &["store ha-node-2"], DISK),
-        verb(&["node rebuild"], "NODE", "make a new machine the partner again", &["ha-node-2 --dry-run"], NODE),
-    ]
-    .into_iter()
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use hatui::commands::help::{CommandGroup, TASKS, VERBS, command, examples, exit_codes, summary};
-use hatui_action::syntax::help::VerbHelp;
+use hatui_action::syntax::help::{VerbHelp, VerbKind};
 use hatui_app::app::command::KeyPage;
 
 /// The page in roff.
@@ -68,6 +68,9 @@ fn options(name: &str, command: &clap::Command) -> String {
 fn verb(verb: &VerbHelp) -> String {
     let (name, others) = verb.names.split_first().unwrap();
     let also = if others.is_empty() { String::new() } else { format!("; also: {}", others.join(", ")) };
+    if let VerbKind::Subcommand(subcommand) = verb.kind {
+        return item(&verb.usage(name), &format!("{}{also}; see hatui {subcommand} above", verb.description));
+    }
     let head = item(&verb.usage(name), &format!("{}{also}", verb.description));
     let terms: String = verb.terms.iter().map(|term| item(term.spelling, term.description)).collect();
     format!("{head}.RS\n{}{terms}.RE\n", verbatim(&verb.example_lines(name)))

@@ -73,10 +73,12 @@ impl Confirmation {
 
     /// Whether `typed` is the name; several names match in any order.
     pub fn is_named(&self, typed: &str) -> bool {
-        let names = |text: &str| -> BTreeSet<String> {
-            text.split([' ', ',']).filter(|name| !name.is_empty()).map(ToOwned::to_owned).collect()
-        };
-        !self.name.is_empty() && names(typed) == names(&self.name)
+        !self.name.is_empty() && Self::names_in(typed) == Self::names_in(&self.name)
+    }
+
+    /// The names in a typed confirmation, which has spaces or commas between them.
+    pub fn names_in(typed: &str) -> BTreeSet<String> {
+        typed.split([' ', ',']).filter(|name| !name.is_empty()).map(ToOwned::to_owned).collect()
     }
 }
 

@@ -13,10 +13,8 @@ pub enum VerbKind {
     Saving,
     /// It has steps of its own.
     Action,
-    /// It belongs to rolling maintenance, and is a subcommand under its second word.
-    Sequence,
-    /// It works on the machines of a running cluster, and is a subcommand too.
-    Repair,
+    /// It stands for the subcommand with this name, which has its options and its page of the help.
+    Subcommand(&'static str),
     /// It is a change of the configuration in the syntax of pcs or crmsh.
     Edit,
     /// It changes the configuration as a file or a record says.

@@ -7,9 +7,9 @@ mod to_command;
 mod verbs;
 
 pub use edit::parse_edit_file;
-pub(crate) use edit::split_command;
 pub use edit::{
-    LiteralSecrets, completion_question, edit_completions, join_command, parse_edit, refused_edit, without_prompt,
+    LiteralSecrets, completion_question, edit_completions, join_command, parse_edit, refused_edit, split_command,
+    without_prompt,
 };
 pub use request::parse_request;
 pub use to_command::to_command;

@@ -25,18 +25,6 @@ pub(super) struct DrillPage {
     pub(super) typed: LineEdit,
 }
 
-/// The faults after `drill`, as in a shell: none for all, or `--only move,power`. `None`: it is another command.
-pub(super) fn faults_in(input: &str) -> Option<Result<Vec<DrillFault>, String>> {
-    let options = input.strip_prefix("drill ")?.trim();
-    let only = options.strip_prefix("--only").map(|list| list.split([' ', ',', '=']).filter(|word| !word.is_empty()));
-    let names: Vec<String> = only.into_iter().flatten().map(str::to_lowercase).collect();
-    let faults: Vec<_> =
-        DrillFault::ALL.into_iter().filter(|fault| names.iter().any(|name| name == fault.word())).collect();
-    let is_whole = !names.is_empty() && names.iter().all(|name| faults.iter().any(|fault| fault.word() == name));
-    let all = DrillFault::ALL.map(DrillFault::word).join(",");
-    Some(if is_whole { Ok(faults) } else { Err(format!("here, drill takes only: --only {all}")) })
-}
-
 impl App {
     /// Tells what a drill needs to know of this host and of `clusters.toml`.
     pub fn prepare_drills(&mut self, own_identity: Vec<Text>, client: Result<ClientChoice, String>) {

@@ -7,6 +7,7 @@ use super::command::{Command, HelpGroup, KeyPage};
 use super::navigate::delta;
 use super::screen::Overlay;
 use super::{App, Pane, Row, Subject, shown_by};
+use crate::grammar::palette::{self, PaletteCommand};
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::sequence::drill::DrillFault;
 use crate::sequence::rolling::order::PatchOrder;
@@ -242,7 +243,11 @@ impl App {
         }
         // A command can be copied from the manual or from a shell.
         let input = input.strip_prefix("hatui ").map_or(input, str::trim_start);
-        if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>()) {
+        // In a shell, that word is optional too.
+        let input = input.strip_prefix("run ").map_or(input, str::trim_start);
+        if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>())
+            && !names.iter().any(|name| name.starts_with('-'))
+        {
             return self.open_config(names.into_iter().map(str::to_owned).collect(), None);
         }
         match command_of(input) {
@@ -262,32 +267,19 @@ impl App {
             Some(command) => return self.run(command),
             None => {}
         }
-        match super::drill_page::faults_in(input) {
-            Some(Ok(faults)) => return self.open_drill(faults),
-            Some(Err(mistake)) => return self.session.context.notify(mistake),
-            None => {}
-        }
-        match PatchOrder::parse(input).or_else(|| PatchOrder::parse(&format!("cluster {input}"))) {
-            Some(Ok(order)) => return self.preview_patching(order),
-            Some(Err(mistake)) => return self.session.context.notify(mistake),
-            None if input == PatchOrder::VERB => return self.run(Command::Rolling),
-            None => {}
+        if input == PatchOrder::VERB {
+            return self.run(Command::Rolling);
         }
         if self.session.run_edit_input(input) {
             return;
         }
-        match syntax::parse(input, self.session.situation()) {
-            Ok(intent) => return self.session.begin_action(&intent),
-            Err(syntax::SyntaxError::NoAction) => {}
-            Err(error) => return self.session.context.notify(error.to_string()),
+        match palette::parse(input) {
+            Some(Ok(command)) => return self.run_palette_command(command),
+            Some(Err(mistake)) => return self.session.context.notify(mistake),
+            None => {}
         }
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),
-            Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
-            Some(("logs", name)) => match self.session.logs_of(name) {
-                Some(subject) => return self.show_logs(subject),
-                None => return self.session.context.notify(self.session.situation().no_such_node_or_resource(name)),
-            },
             Some(("show", name)) if self.show(name) => return,
             _ => {}
         }
@@ -303,6 +295,23 @@ impl App {
         let near = near.take(MAX_SUGGESTIONS).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
         self.session.context.notify(format!("unknown command `{input}`{near}"));
+    }
+
+    fn run_palette_command(&mut self, command: PaletteCommand) {
+        match command {
+            PaletteCommand::Rolling(order) => self.preview_patching(order),
+            PaletteCommand::Drill(faults) => self.open_drill(faults),
+            PaletteCommand::Why(Some(name)) => self.show_why(&ResourceId::new(&name)),
+            PaletteCommand::Why(None) => self.run(Command::Why),
+            PaletteCommand::Logs(name) => match self.session.logs_of(&name) {
+                Some(subject) => self.show_logs(subject),
+                None => self.session.context.notify(self.session.situation().no_such_node_or_resource(&name)),
+            },
+            PaletteCommand::Action(words) => match syntax::parse(&words, self.session.situation()) {
+                Ok(intent) => self.session.begin_action(&intent),
+                Err(error) => self.session.context.notify(error.to_string()),
+            },
+        }
     }
 
     /// Whether the input is an action without all its arguments.

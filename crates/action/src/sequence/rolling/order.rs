@@ -3,10 +3,8 @@
 use core::time::Duration;
 
 use crate::model::{NodeName, Remedy, own, states};
-use crate::observe::read_milliseconds;
 use crate::sequence::user_command::{self, UserCommand};
 use crate::situation::gaps::GapTolerance;
-use crate::syntax::split_command;
 
 states! {
     /// When a node is rebooted after the command.
@@ -61,57 +59,12 @@ pub struct PatchLimits {
     pub allowed: GapTolerance,
 }
 
-fn time_after(option: &str, word: Option<String>) -> Result<Duration, String> {
-    let milliseconds = word.and_then(|word| read_milliseconds(&word)).filter(|time| *time > 0);
-    milliseconds.map(Duration::from_millis).ok_or_else(|| format!("{option} needs a time, such as 30s or 2min"))
-}
-
 impl PatchOrder {
     pub const VERB: &str = "cluster rolling";
 
     /// The command with an option, for a fix.
     pub(crate) fn with(option: &str) -> Remedy {
         own!["cluster", "rolling", option]
-    }
-
-    /// Reads a line of the palette; `None`: it is another command.
-    pub fn parse(line: &str) -> Option<Result<Self, String>> {
-        let rest = line.trim().strip_prefix(Self::VERB).filter(|rest| rest.starts_with(' '))?;
-        Some(
-            split_command(rest)
-                .map_err(|_| "one command expected, with closed quotes; for several, use `sh -c '…'`".to_owned())
-                .and_then(Self::of_arguments),
-        )
-    }
-
-    fn of_arguments(arguments: Vec<String>) -> Result<Self, String> {
-        let (mut order, mut arguments) = (Self::default(), arguments.into_iter());
-        let mut allowed = Vec::new();
-        while let Some(word) = arguments.next() {
-            match word.as_str() {
-                "--" => order.command = arguments.by_ref().collect(),
-                "--reboot" => {
-                    let policy = arguments.next().and_then(|policy| RebootPolicy::named(&policy));
-                    order.reboot = Some(policy.ok_or("--reboot needs never, if-needed or always")?);
-                }
-                "--allow" => allowed.push(GapTolerance::check_name(&arguments.next().unwrap_or_default())?),
-                "--max-pause" => order.limits.pause = Some(time_after(&word, arguments.next())?),
-                "--soak" => {
-                    let time = arguments.next();
-                    let is_none = time.as_deref() == Some("0");
-                    order.limits.soak = Some(if is_none { Duration::ZERO } else { time_after(&word, time)? });
-                }
-                "--command-timeout" => order.limits.command_time = Some(time_after(&word, arguments.next())?),
-                "--resume" => order.continuation = Continuation::Resume,
-                "--retry" => order.continuation = Continuation::Retry,
-                "--skip-command" => order.continuation = Continuation::SkipCommand,
-                "--abandon" => order.continuation = Continuation::Abandon,
-                option if option.starts_with('-') => return Err(format!("unknown option {option}")),
-                node => order.nodes.push(NodeName::new(node)),
-            }
-        }
-        order.limits.allowed = GapTolerance::of(allowed);
-        order.check().map(|()| order)
     }
 
     /// Fails if the parts of the order do not fit together.
@@ -139,20 +92,5 @@ impl PatchOrder {
     /// The command as typed in a shell; `None`: there is none.
     pub fn command_line(&self) -> Option<String> {
         (!self.command.is_empty()).then(|| self.command.to_string())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn options_end_before_the_command() {
-        let order = PatchOrder::parse("cluster rolling a --reboot always -- sh -c 'x --resume'").unwrap().unwrap();
-        assert_eq!(order.command.whole(), ["sh", "-c", "x --resume"]);
-        assert_eq!((order.nodes.len(), order.reboot), (1, Some(RebootPolicy::Always)));
-        assert!(PatchOrder::parse("cluster rolling --reboot if-needed --").unwrap().is_err());
-        assert!(PatchOrder::parse("cluster rolling -- 'A=b apt-get upgrade'").unwrap().is_err());
-        assert_eq!(PatchOrder::parse("cluster stop"), None);
     }
 }

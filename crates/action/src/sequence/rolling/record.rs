@@ -273,7 +273,12 @@ mod tests {
     }
 
     fn begun(id: &str) -> StoredOrder {
-        let order = PatchOrder::parse("cluster rolling a b --reboot always -- x '' '$y z'").unwrap().unwrap();
+        let order = PatchOrder {
+            nodes: vec![NodeName::new("a"), NodeName::new("b")],
+            reboot: Some(RebootPolicy::Always),
+            command: ["x", "", "$y z"].into_iter().map(str::to_owned).collect(),
+            ..PatchOrder::default()
+        };
         let interruptions = Vec::from_iter(AnnouncedInterruption::of_field("a standby web own b"));
         StoredOrder { id: id.to_owned(), order, tolerated: GapTolerance::of(["service:web"]), interruptions }
     }

@@ -34,7 +34,7 @@ mod verbs;
 pub use completion::{completion_question, edit_completions};
 pub use file::parse_edit_file;
 pub use prompts::without_prompt;
-pub(crate) use tokens::split_command;
+pub use tokens::split_command;
 pub(super) use verbs::{edit_help, edit_verbs};
 
 use crate::edit::apply::{ConfigEdit, EditCommand};

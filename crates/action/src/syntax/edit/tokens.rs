@@ -323,7 +323,7 @@ impl ShellCommand {
 }
 
 /// The arguments of one command.
-pub(crate) fn split_command(text: &str) -> Parsed<Vec<String>> {
+pub fn split_command(text: &str) -> Result<Vec<String>, String> {
     let mut tokenizer = Tokenizer::new(text.trim(), 1);
     let ContinuedLine { mut commands, fault, .. } = tokenizer.command_line(LineReader::Shell);
     fault.map_or(Ok(()), Err)?;

@@ -59,6 +59,19 @@ pub(crate) fn only_in_shell(typed: &[&str]) -> Option<&'static str> {
         ["resource" | "stonith", "agents" | "describe" | "list", ..] | ["ra" | "agents", ..] => {
             Some("+ lists the agents with their parameters; in a shell: hatui agents")
         }
+        ["plan", ..] => Some("leave out `plan`: here, each action shows its preview first"),
+        ["what-if", ..] => Some("W shows what would happen; in a shell: hatui what-if"),
+        ["history", ..] => Some("H shows the history, and + there a longer period; its options work only in a shell"),
+        ["status" | "events" | "config" | "provision", _, ..]
+        | [_, "status" | "locate" | "failcount", ..]
+        | ["node", "show" | "list", ..]
+        | ["stonith", "history", ..] => Some("in this form, the command works only in a shell"),
+        ["wait" | "may-go" | "token" | "corosync-conf" | "replace-disk" | "rebuild", ..]
+        | ["demo" | "connect" | "provision" | "check" | "metrics" | "notify" | "sudoers" | "completions" | "man", ..]
+        | ["cluster", "wait" | "corosync", ..]
+        | ["node", "may-go" | "rebuild", ..]
+        | ["corosync", "show" | "token", ..]
+        | ["drbd", "replace-disk", ..] => Some("this command works only in a shell"),
         _ => None,
     }
 }

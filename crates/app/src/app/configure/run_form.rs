@@ -4,6 +4,7 @@ use super::{ConfigPage, ConfigView, PageSize};
 use crate::app::command::Command;
 use crate::app::form::{FieldChoice, FieldInput, Form, FormAction, FormField};
 use crate::app::{App, Subject};
+use crate::grammar::palette::patch_order;
 use crate::model::NodeKind;
 use crate::sequence::drill::DrillFault;
 use crate::sequence::rolling::order::{PatchOrder, RebootPolicy};
@@ -62,8 +63,7 @@ impl RunForm {
                 };
             }
         };
-        let order = PatchOrder::parse(&format!("{} {options}", PatchOrder::VERB));
-        order.unwrap_or_else(|| Err("nothing is chosen".to_owned())).map(ChosenRun::Patch)
+        patch_order(&options).map(ChosenRun::Patch)
     }
 
     pub(super) fn takes_text(&self) -> bool {

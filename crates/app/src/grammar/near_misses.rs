@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue};
 
-use super::parser_error::with_fix;
+use super::mistake::with_fix;
 
 /// What other tools call an option, and how hatui does it.
 const FOREIGN_OPTIONS: [(&[&str], &str); 3] = [
@@ -17,8 +17,22 @@ fn text(error: &clap::Error, kind: ContextKind) -> Option<&str> {
     if let ContextValue::String(text) = error.get(kind)? { Some(text) } else { None }
 }
 
+/// Parses a command line whose keywords can have any letter case.
+pub fn parse_in_any_case<T>(
+    typed: &[OsString],
+    parse: impl Fn(&[OsString]) -> Result<T, clap::Error>,
+) -> Result<T, clap::Error> {
+    let mut typed = typed.to_vec();
+    loop {
+        match parse(&typed) {
+            Err(error) if lower_keyword(&error, &mut typed) => {}
+            result => return result,
+        }
+    }
+}
+
 /// Lowers the value or the subcommand that clap has refused only for its capitals. Returns whether it did.
-pub(super) fn lower_keyword(error: &clap::Error, typed: &mut [OsString]) -> bool {
+fn lower_keyword(error: &clap::Error, typed: &mut [OsString]) -> bool {
     let Some(wrong) = text(error, ContextKind::InvalidValue).or(text(error, ContextKind::InvalidSubcommand)) else {
         return false;
     };
@@ -39,7 +53,7 @@ pub(super) fn lower_keyword(error: &clap::Error, typed: &mut [OsString]) -> bool
 }
 
 /// Gives the error for a well-known option its fix.
-pub(super) fn with_tip(error: clap::Error, typed: &[OsString]) -> clap::Error {
+pub fn with_tip(error: clap::Error, typed: &[OsString]) -> clap::Error {
     let option =
         text(&error, ContextKind::InvalidArg).filter(|_| error.kind() == clap::error::ErrorKind::UnknownArgument);
     let fits = |option: &&str| *option != "--demo" || typed.iter().any(|word| word == "provision");

@@ -4,14 +4,20 @@ use core::error::Error as _;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-use crate::error::UserError;
 use crate::input::quoted;
 use crate::model::units::joined;
 use crate::spelling::closest;
 use crate::syntax::SyntaxError;
 
+/// A mistake in a command line.
+#[derive(Debug)]
+pub struct UsageMistake {
+    pub what: String,
+    pub fix: String,
+}
+
 /// `help`: the command that prints the help. It is the fix unless there is a better one.
-pub(super) fn translate(error: &clap::Error, help: &str) -> UserError {
+pub fn describe(error: &clap::Error, help: &str) -> UsageMistake {
     let arguments = texts(error, ContextKind::InvalidArg);
     let argument = arguments.first().map_or("", |argument| name(argument));
     let value = texts(error, ContextKind::InvalidValue).concat();
@@ -54,11 +60,11 @@ pub(super) fn translate(error: &clap::Error, help: &str) -> UserError {
         _ => (error.to_string().lines().next().unwrap_or_default().trim_start_matches("error: ").to_owned(), None),
     };
     let own_fix = texts(error, ContextKind::Custom).pop();
-    UserError::usage(what, own_fix.or(fix).unwrap_or_else(|| help.to_owned()))
+    UsageMistake { what, fix: own_fix.or(fix).unwrap_or_else(|| help.to_owned()) }
 }
 
 /// Gives an error its fix, which replaces the guesses of clap.
-pub(super) fn with_fix(mut error: clap::Error, fix: String) -> clap::Error {
+pub fn with_fix(mut error: clap::Error, fix: String) -> clap::Error {
     error.remove(ContextKind::SuggestedArg);
     error.remove(ContextKind::SuggestedSubcommand);
     error.insert(ContextKind::Custom, ContextValue::String(fix));

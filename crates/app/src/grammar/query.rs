@@ -34,12 +34,12 @@ pub struct WaitOption {
 
 impl WaitOption {
     /// The longest wait for data from the nodes.
-    pub(crate) fn duration(self) -> Duration {
+    pub fn duration(self) -> Duration {
         Duration::from_secs(self.seconds)
     }
 
     /// The limit for simulations; the default sets none.
-    pub(crate) fn given(self) -> Option<Duration> {
+    pub fn given(self) -> Option<Duration> {
         self.is_given.then(|| self.duration())
     }
 }
