@@ -82,4 +82,6 @@ pub(super) fn survive(lab: &Lab) {
     let (code, text) = survive(&[]);
     assert_eq!(code, 0, "{text}");
     assert_serving(lab);
+    let at_boot = lab.output(&["exec", NODES[0], "systemctl", "is-enabled", "corosync", "pacemaker"]);
+    assert_eq!(String::from_utf8(at_boot.stdout).unwrap(), "disabled\ndisabled\n");
 }

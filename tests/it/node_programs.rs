@@ -185,7 +185,7 @@ esac'"#;
     let argv = node_program("hatui-stored", STORED).args([NONCE, "peers"]);
     let Some(output) = output_after(setup, &argv) else { return };
     for line in [
-        "corosync at_boot=yes bytes=13\n  two_node: 1",
+        "corosync at_boot=corosync,corosync-qdevice,pacemaker bytes=13\n  two_node: 1",
         "quorum majority;",
         "gi resource=store volume=3 bytes=20\n0123456789ABCDEF:0:1",
         "cib bytes=6",

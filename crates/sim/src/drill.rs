@@ -72,7 +72,7 @@ impl World {
         let machine = &self.machines[node];
         let mut text = format!("boot {node:x}{:031x}\nmachine {node:032x}\ncan-cut\n", machine.boot);
         text.extend(self.rolling.get(&node).filter(|files| files.has_order()).map(|_| "in-rolling-run\n"));
-        text.extend(self.scenario.starts_at_boot.then_some("starts-at-boot\n"));
+        text.extend(self.starts_at_boot(node).then_some("starts-at-boot\n"));
         for (link, address) in self.scenario.node[node].addresses.iter().enumerate() {
             let _ = writeln!(text, "corosync {address}:{}", COROSYNC_PORT + link);
         }

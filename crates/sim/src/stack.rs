@@ -10,6 +10,7 @@ impl World {
     pub(super) fn systemctl(&mut self, run: RunId, node: Ix, args: &[&str]) -> Option<ToolOutput> {
         let machine = &mut self.machines[node];
         match args {
+            [verb @ ("enable" | "disable"), ..] => machine.is_enabled = Some(*verb == "enable"),
             ["stop", "corosync-qdevice"] => self.switch_qdevice(node, false),
             ["stop", ..] if machine.pacemaker => {
                 machine.stop_request = Some(run);
@@ -43,6 +44,10 @@ impl World {
         Some(ToolOutput::text("", 400))
     }
 
+    pub(super) fn starts_at_boot(&self, node: Ix) -> bool {
+        self.machines[node].is_enabled.unwrap_or(self.scenario.starts_at_boot)
+    }
+
     pub(super) fn switch_qdevice(&mut self, node: Ix, runs: bool) {
         if self.scenario.qdevice {
             self.machines[node].qdevice = runs;
@@ -73,6 +78,7 @@ impl World {
             powered,
             boot,
             booted_at: machine.booted_at,
+            is_enabled: machine.is_enabled,
             ssh,
             frozen,
             calls,

@@ -79,6 +79,8 @@ pub(super) struct SimNode {
     /// Counts power-ons, so that events planned before the last one are dropped.
     pub(super) boot: u64,
     pub(super) booted_at: Stamp,
+    /// What `systemctl enable` or `disable` has made of its stack; `None`: the scenario decides.
+    pub(super) is_enabled: Option<bool>,
     pub(super) ssh: bool,
     pub(super) frozen: bool,
     pub(super) corosync: bool,

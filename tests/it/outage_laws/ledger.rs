@@ -36,9 +36,6 @@ pub(super) struct VolumeLedger {
 /// A preview has said that the absent nodes can get quorum by themselves.
 struct AnnouncedFork {
     survivors: Vec<usize>,
-    /// It has also said that a boot of the survivors then rolls the others back.
-    warns_of_rollback: bool,
-    has_happened: bool,
 }
 
 impl Ledger {
@@ -70,12 +67,7 @@ impl Site {
                 }
             }
             if words.contains("get quorum without") || words.contains("have quorum without") {
-                let warns_of_rollback = words.contains("roll back");
-                self.ledger.forks.push(AnnouncedFork {
-                    survivors: self.present(),
-                    warns_of_rollback,
-                    has_happened: false,
-                });
+                self.ledger.forks.push(AnnouncedFork { survivors: self.present() });
             }
         }
     }
@@ -126,18 +118,13 @@ impl Site {
     }
 
     /// Whether the nodes do by themselves, after a boot, what a preview has warned of.
-    fn is_forked_as_announced(&mut self) -> bool {
+    fn is_forked_as_announced(&self) -> bool {
         if self.ledger.forks.is_empty() {
             return false;
         }
         let active = self.active();
-        let mut is_announced = false;
-        for fork in &mut self.ledger.forks {
-            let runs_without = !active.is_empty() && !fork.survivors.iter().any(|node| active.contains(node));
-            fork.has_happened |= runs_without;
-            is_announced |= runs_without || (fork.has_happened && fork.warns_of_rollback);
-        }
-        is_announced && !self.ledger.is_acting
+        let runs_without = |fork: &AnnouncedFork| !fork.survivors.iter().any(|node| active.contains(node));
+        !active.is_empty() && self.ledger.forks.iter().any(runs_without) && !self.ledger.is_acting
     }
 
     /// Each service writes once. A write is lost as soon as a service runs without it.

@@ -15,6 +15,9 @@ const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];
 const CRASHED: &str = "in production";
 const CRASHED_STANDBY: &str = "in archive recovery";
 const STOPPED: &str = "shut down in recovery";
+const STOPPED_PRIMARY: &str = "shut down";
+/// A replica, beside which the lock file of `pgsql` is there.
+const LOCKED_STANDBY: &str = "locked";
 /// The same state as after a crash, with a server.
 const RUNNING: &str = "running";
 const UNREADABLE: &str = "";
@@ -39,7 +42,8 @@ fn answer_with(session: &mut Session, disks: [Disk; 3]) {
     session.own_answer = Box::new(move |node, argv| {
         argv.arguments().iter().find(|word| *word == "controldata")?;
         let Disk(value, state, timeline) = disks[NODES.iter().position(|name| *name == node.as_str())?];
-        let lock = if value == "LATEST" { "locked:yes\n" } else { "" };
+        let lock = if value == "LATEST" || state == LOCKED_STANDBY { "locked:yes\n" } else { "" };
+        let state = if state == LOCKED_STANDBY { STOPPED } else { state };
         let (running, state) = if state == RUNNING { ("running:yes\n", CRASHED) } else { ("", state) };
         let text = format!(
             "{lock}{running}Database cluster state: {state}\nLatest checkpoint's TimeLineID: {timeline}\nMin recovery ending loc's timeline: 0\n"
@@ -268,6 +272,78 @@ async fn lock_of_pgsql_is_removed_only_on_the_copy_that_is_known_to_be_the_newes
 }
 
 #[tokio::test(start_paused = true)]
+async fn copy_with_a_trace_of_a_primary_on_the_same_timeline_needs_the_confirmation() {
+    for (agent, [primary, replica], state, cause) in [
+        ("pgsql", ["LATEST", "STREAMING|ASYNC"], STOPPED_PRIMARY, "ha-node-2 was shut down as a primary"),
+        ("pgsql", ["LATEST", "STREAMING|ASYNC"], LOCKED_STANDBY, "ha-node-2 has the lock of a primary"),
+        ("pgsqlms", ["1001", "1000"], STOPPED_PRIMARY, "ha-node-2 was shut down as a primary"),
+    ] {
+        let disks = [Disk(primary, CRASHED, 2), Disk(replica, state, 2), Disk(replica, CRASHED_STANDBY, 2)];
+        for (booted, command) in [("abc", "cluster start"), ("ab", "cluster survive ha-node-1")] {
+            let (text, names) = preview(&mut after_power_cut(agent, disks, booted).await, command).await;
+            assert!(names.contains("data-loss:db") && !text.contains("PGSQL.lock"), "{text}");
+            assert_in_order(&text, &[cause]);
+        }
+    }
+}
+
+/// ha-node-2 leaves as the primary, and the other nodes then get a CIB that names ha-node-1.
+async fn with_an_older_cib_that_names_another_primary(agent: &str, timelines: [u32; 3]) -> Session {
+    let (attribute, primary, replica) =
+        if agent == "pgsql" { ("db-data-status", "LATEST", "STREAMING|ASYNC") } else { ("master-db", "1001", "1000") };
+    let mut session = running(agent, [replica, primary, replica].map(|value| Disk(value, STOPPED, 0))).await;
+    session.demo.with_sim(|sim| sim.kill_node(1));
+    pass(&mut session, 40).await;
+    for (node, value) in [(NODES[0], primary), (NODES[1], replica)] {
+        session.run_on_first_node(Argv::new("crm_attribute").args(["-N", node, "-n", attribute, "-v", value]));
+        pass(&mut session, 5).await;
+    }
+    session.demo.with_sim(|sim| sim.repair_node(1));
+    faults(&mut session, "Kabc").await;
+    let [first, second, third] = timelines;
+    answer_with(
+        &mut session,
+        [Disk(primary, CRASHED, first), Disk(replica, STOPPED, second), Disk(replica, CRASHED_STANDBY, third)],
+    );
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn older_cib_that_names_another_primary_counts_unless_the_timelines_decide() {
+    for agent in ["pgsql", "pgsqlms"] {
+        let mut session = with_an_older_cib_that_names_another_primary(agent, [2, 2, 2]).await;
+        let (text, names) = preview(&mut session, "cluster start").await;
+        assert!(names == "data-loss:db" && !text.contains("PGSQL.lock"), "{text}");
+        assert_in_order(&text, &["the CIB of ha-node-2 names ha-node-2 as the primary"]);
+
+        let mut session = with_an_older_cib_that_names_another_primary(agent, [3, 2, 3]).await;
+        let (text, names) = preview(&mut session, "cluster start").await;
+        assert_eq!(names, "", "{text}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_of_pgsql_after_a_clean_stop_needs_no_confirmation() {
+    let standby = Disk("STREAMING|ASYNC", STOPPED, 2);
+    let disks = [Disk("LATEST", STOPPED_PRIMARY, 2), standby, standby];
+    let mut session = running("pgsql", disks).await;
+    complete(&mut session, "cluster stop").await;
+    answer_with(&mut session, disks);
+    let (text, names) = preview(&mut session, "cluster start").await;
+    assert_eq!(names, "", "{text}");
+    assert_in_order(&text, &["newest copy of db is on ha-node-1"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn first_start_needs_the_confirmation_only_if_several_copies_were_primaries() {
+    for (second, expected) in [(STOPPED, ""), (STOPPED_PRIMARY, "data-loss:db")] {
+        let disks = [Disk("", STOPPED_PRIMARY, 1), Disk("", second, 1), Disk("", STOPPED, 1)];
+        let (text, names) = preview(&mut stopped(disks).await, "cluster start").await;
+        assert_eq!(names, expected, "{text}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn stop_of_the_whole_cluster_leaves_no_old_primary_of_pgsql() {
     let standby = Disk("STREAMING|ASYNC", STOPPED, 2);
     let mut session = running("pgsql", [Disk("LATEST", STOPPED, 2), standby, standby]).await;
@@ -281,4 +357,21 @@ async fn copies_of_another_database_are_named_as_not_checked() {
     let (text, names) = preview(&mut session, "cluster start").await;
     assert_eq!(names, "", "{text}");
     assert_in_order(&text, &["which copy of db is the newest is not checked"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn redis_needs_the_confirmation_only_to_run_without_its_last_primary() {
+    for (booted, command, is_needed) in [
+        ("bc", "cluster survive ha-node-2", true),
+        ("ab", "cluster survive ha-node-2", false),
+        ("abc", "cluster start", false),
+    ] {
+        let mut session = running("redis", [Disk("", UNREADABLE, 0); 3]).await;
+        let mark = ["-t", "crm_config", "-n", "db_REPL_INFO", "-v", NODES[0]];
+        session.run_on_first_node(Argv::new("crm_attribute").args(mark));
+        pass(&mut session, 5).await;
+        faults(&mut session, &format!("K{booted}")).await;
+        let (text, names) = preview(&mut session, command).await;
+        assert_eq!(names.contains("data-loss:db"), is_needed, "{text}");
+    }
 }

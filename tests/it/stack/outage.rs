@@ -3,7 +3,9 @@
 use hatui_action::action::Outcome;
 use hatui_app::session::actions::Stage;
 use hatui_base::wire::Argv;
+use hatui_model::model::Contact;
 use hatui_model::model::claim::Verdict;
+use hatui_sim::Scenario;
 
 use super::{MINUTES, complete, enter, pass, shown};
 use crate::support::key_session::{Session, stage};
@@ -149,4 +151,58 @@ async fn majority_is_not_current_after_a_survival_that_hatui_has_seen() {
     complete(&mut session, "cluster survive ha-node-2").await;
     faults(&mut session, "Bac").await;
     assert_in_order(&enter(&mut session, "cluster start ha-node-1 ha-node-3").await, &["files on ha-node-1 is OLD"]);
+}
+
+/// Cuts the power of all nodes, boots these, and returns on which of them Corosync has started by itself.
+async fn started_at_boot(session: &mut Session, booted: &str) -> Vec<usize> {
+    faults(session, &format!("K{booted}")).await;
+    let views = session.app.session.live().views().values().enumerate();
+    let running = views.filter(|(_, view)| view.contact.value == Contact::Connected && view.quorum.is_some());
+    running.map(|(node, _)| node).collect()
+}
+
+async fn three_nodes_after_a_power_cut(booted: &str) -> Session {
+    let text = concat!("rehearses_outage = true\n", include_str!("../../../crates/sim/src/scenarios/three-nodes.toml"));
+    let mut session = Session::start_in(&Scenario::from_toml(text).unwrap(), |_| ()).await;
+    faults(&mut session, &format!("K{booted}")).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivor_does_not_start_at_boot_while_the_dead_nodes_can_get_quorum() {
+    const SURVIVE: &str = "cluster survive ha-node-1";
+    let mut session = three_nodes_after_a_power_cut("a").await;
+    let preview = enter(&mut session, SURVIVE).await;
+    assert_in_order(&preview, &["boot-off=ha-node-1:corosync", "systemctl disable corosync pacemaker", "outrank"]);
+    complete(&mut session, SURVIVE).await;
+    assert_eq!(started_at_boot(&mut session, "a").await, [0; 0]);
+    complete(&mut session, SURVIVE).await;
+
+    // The third node alone gets no quorum.
+    faults(&mut session, "b").await;
+    let preview = enter(&mut session, "cluster start ha-node-2").await;
+    assert_in_order(&preview, &["at boot again on ha-node-1", "systemctl enable corosync pacemaker"]);
+    complete(&mut session, "cluster start ha-node-2").await;
+    assert_eq!(started_at_boot(&mut session, "ab").await, [0, 1]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn former_survivor_does_not_roll_back_the_nodes_that_have_run_since() {
+    let mut session = three_nodes_after_a_power_cut("a").await;
+    complete(&mut session, "cluster survive ha-node-1").await;
+    faults(&mut session, "Kbc").await;
+    // Their fencing powers ha-node-1 on.
+    pass(&mut session, 120).await;
+    assert!(survived(&session).is_none(), "the CIB of ha-node-1 has replaced that of the others");
+
+    let preview = enter(&mut session, "cluster start ha-node-1").await;
+    assert_in_order(&preview, &["set the CIB of ha-node-1 aside", "systemctl enable corosync pacemaker"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivors_keep_starting_at_boot_if_the_dead_nodes_get_no_quorum() {
+    let mut session = Session::start("outage").await;
+    faults(&mut session, "KAbc").await;
+    let preview = enter(&mut session, "cluster survive ha-node-2 ha-node-3").await;
+    assert!(preview.contains("record who has survived") && !preview.contains("systemctl disable"), "{preview}");
 }

@@ -6,7 +6,7 @@ use super::is_denied;
 use crate::model::Text;
 use crate::model::tools::copies::CommitWait;
 use crate::model::tools::copies::answers::{GroupMember, InstanceAnswer, ReplayHold, RunningInstance};
-use crate::model::tools::outage::stored::ControlData;
+use crate::model::tools::outage::stored::{ControlData, ControlState};
 use crate::wire::{Argv, Exit};
 
 /// The exit code for missing rights and for a refused login.
@@ -24,8 +24,17 @@ const PASSING: [&str; 5] =
 
 const CLUSTER_STATE: &str = "Database cluster state";
 
-/// Its values for a primary that runs, or has crashed.
-const OPEN_PRIMARY: [&str; 3] = ["in production", "in crash recovery", "shutting down"];
+/// The value of that line. `database.sh` adds `backup`.
+fn control_state(value: &str) -> Option<ControlState> {
+    match value {
+        "in production" | "in crash recovery" | "shutting down" => Some(ControlState::OpenPrimary),
+        "shut down" => Some(ControlState::ShutDownPrimary),
+        "in archive recovery" => Some(ControlState::OpenReplica),
+        "shut down in recovery" => Some(ControlState::ShutDownReplica),
+        "backup" => Some(ControlState::Backup),
+        _ => None,
+    }
+}
 
 /// `wanted`: the position of the primary, which a replica gets a moment to reach.
 pub fn argv(question: Vec<String>, wanted: u64) -> Argv {
@@ -61,12 +70,12 @@ pub fn read_control(stdout: &[u8]) -> Result<ControlData, Text> {
     // A promotion sets only the second one. The checkpoint follows minutes later.
     let timelines = number("Latest checkpoint's TimeLineID").zip(number("Min recovery ending loc's timeline"));
     let timeline = timelines.map(|(checkpoint, recovery)| checkpoint.max(recovery));
-    let state = value(CLUSTER_STATE).filter(|state| *state == "backup" || timeline.is_some());
+    let state = value(CLUSTER_STATE).and_then(control_state);
+    let state = state.filter(|state| *state == ControlState::Backup || timeline.is_some());
     // With a wrong checksum, it prints a warning before the values, and succeeds.
     let state = state.filter(|_| value("WARNING").is_none()).ok_or("no valid answer from pg_controldata")?;
     Ok(ControlData {
-        is_open_primary: OPEN_PRIMARY.contains(&state),
-        is_open_replica: state == "in archive recovery",
+        state,
         is_running: value("running") == Some("yes"),
         timeline,
         is_locked: value("locked") == Some("yes"),
@@ -77,11 +86,14 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
     let values = |key: &'static str| output.lines().filter_map(move |line| line.strip_prefix(key)?.strip_prefix(':'));
     let value = |key: &'static str| values(key).next().map(str::trim);
     if let Some(state) = value(CLUSTER_STATE) {
-        let has_crashed = OPEN_PRIMARY.contains(&state);
-        // Somebody may have started it by hand after its crash.
-        let unknown = (state == "shut down").then(|| InstanceAnswer::Failed("it was shut down as a primary".into()));
-        let flaw = has_crashed.then_some("it has crashed as the primary");
-        return Some(unknown.unwrap_or(InstanceAnswer::Stopped { flaw }));
+        return Some(match control_state(state)? {
+            ControlState::OpenPrimary => InstanceAnswer::Stopped { flaw: Some("it has crashed as the primary") },
+            // Somebody may have started it by hand after its crash.
+            ControlState::ShutDownPrimary => InstanceAnswer::Failed("it was shut down as a primary".into()),
+            ControlState::OpenReplica | ControlState::ShutDownReplica | ControlState::Backup => {
+                InstanceAnswer::Stopped { flaw: None }
+            }
+        });
     }
     if let Some(locked) = value("locked") {
         return Some(InstanceAnswer::Stopped { flaw: (locked == "yes").then_some("its lock file is there") });
@@ -188,22 +200,16 @@ mod tests {
         assert_eq!(
             read(promoted),
             Some(ControlData {
-                is_open_primary: true,
-                is_open_replica: false,
+                state: ControlState::OpenPrimary,
                 is_running: false,
                 timeline: Some(3),
                 is_locked: false
             })
         );
-        let backup = ControlData {
-            is_open_primary: false,
-            is_open_replica: false,
-            is_running: false,
-            timeline: None,
-            is_locked: true,
-        };
+        let backup = ControlData { state: ControlState::Backup, is_running: false, timeline: None, is_locked: true };
         assert_eq!(read("locked:yes\nDatabase cluster state: backup\n"), Some(backup));
         assert_eq!(read("Database cluster state: in production\n"), None);
+        assert_eq!(read(&promoted.replace("in production", "unrecognized status code")), None);
         assert_eq!(
             read(&format!("WARNING: Calculated CRC checksum does not match value stored in file.\n{promoted}")),
             None

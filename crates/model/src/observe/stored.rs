@@ -24,6 +24,7 @@ use super::setup::CorosyncConf;
 use super::sources::root_program;
 use crate::model::tools::cib::CibDocument;
 use crate::model::tools::outage::stored::{PeerSigns, StoredState};
+use crate::model::tools::outage::survival::stack_unit;
 use crate::model::{DrbdName, NodeName, Text};
 use crate::secrets::errors_without_secrets;
 use crate::wire::{Argv, Stamp};
@@ -96,7 +97,7 @@ impl PartialReport {
                 state.corosync_conf = String::from_utf8_lossy(payload).into_owned();
                 state.authkey_sum = frame.text("sum").map(Text::new);
                 state.votes = CorosyncConf::read(&state.corosync_conf).votes();
-                state.starts_at_boot = is_yes(frame, "at_boot");
+                state.enabled_units = text(frame, "at_boot").split(',').filter_map(stack_unit).collect();
             }
             "drbd" => {
                 for (name, policies) in policies(payload) {

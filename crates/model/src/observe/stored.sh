@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Prints what a node has on its disks, also while no daemon runs: hatui-stored NONCE [peers]. Changes nothing. Needs root.
 #   @hatui NONCE cib written=SECONDS bytes=N         the CIB, else its file
-#   @hatui NONCE corosync at_boot=yes|no [sum=…] bytes=N   corosync.conf, without a key; the checksum of the authkey
+#   @hatui NONCE corosync [at_boot=UNIT,…] [sum=…] bytes=N   corosync.conf, without a key; the enabled units; the checksum of the authkey
 #   @hatui NONCE drbd bytes=N                        the options for fencing and quorum of each resource
 #   @hatui NONCE layout resource=… own=… disk=yes|no bytes=N   its XML, without options; the name of this node; whether it has a disk
 #   @hatui NONCE file resource=… suspended=… bytes=N the path of its file, if the quorum options there can be edited
@@ -20,10 +20,12 @@ exec </dev/null
 [ "$UID" = 0 ] || { echo 'needs root' >&2; exit 77; }
 
 corosync_conf() {
-  local at_boot=no sum
+  local at_boot='' sum unit
   sum=$(sha256sum /etc/corosync/authkey)
-  ! systemctl is-enabled pacemaker >/dev/null || at_boot=yes
-  frame "corosync at_boot=$at_boot${sum:+ sum=${sum:0:16}}" "$(grep -avE '^[[:space:]]*key[[:space:]]*:' $conf)"
+  for unit in corosync corosync-qdevice pacemaker; do
+    ! systemctl is-enabled $unit >/dev/null 2>&1 || at_boot+=${at_boot:+,}$unit
+  done
+  frame "corosync${at_boot:+ at_boot=$at_boot}${sum:+ sum=${sum:0:16}}" "$(grep -avE '^[[:space:]]*key[[:space:]]*:' $conf)"
 }
 
 # The file can be edited if it has this resource alone, and all its quorum options on lines of their own.

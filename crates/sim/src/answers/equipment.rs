@@ -47,7 +47,7 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
         text.extend(device.pair("ip").map(|address| format!("node\tbmc\t{address}\n")));
     }
     text.extend(world.scenario.node[node].uuid.iter().map(|uuid| format!("node\tuuid\t{uuid}\n")));
-    if !world.scenario.starts_at_boot {
+    if !world.starts_at_boot(node) {
         text.push_str("node\tpacemaker\tdisabled\n");
     }
     if !world.scenario.sbd {

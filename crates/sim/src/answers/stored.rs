@@ -18,7 +18,10 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     if let Some(cib) = world.stored_cib(node) {
         frames.push(with_payload(&format!("cib written={}", world.held_cib(node).change.at.secs()), &cib.to_string()));
     }
-    let head = format!("corosync at_boot={}", yes(scenario.starts_at_boot));
+    let qdevice = if scenario.qdevice { ",corosync-qdevice" } else { "" };
+    let units =
+        if world.starts_at_boot(node) { format!(" at_boot=corosync{qdevice},pacemaker") } else { String::new() };
+    let head = format!("corosync{units}");
     frames.push(with_payload(&head, &super::equipment::corosync_conf(world, node)));
     frames.push(with_payload("drbd", &drbd_config::policies(world, node)));
     for (index, disk) in world.disks.iter().enumerate() {

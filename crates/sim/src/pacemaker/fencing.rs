@@ -232,7 +232,12 @@ impl World {
         self.save_cib(node);
         let machine = &mut self.machines[node];
         let was_on = machine.powered;
-        *machine = SimNode { boot: machine.boot + 1, calls: machine.calls, ..SimNode::default() };
+        *machine = SimNode {
+            boot: machine.boot + 1,
+            calls: machine.calls,
+            is_enabled: machine.is_enabled,
+            ..SimNode::default()
+        };
         if was_on {
             self.drbd_power_lost(node);
             self.remove_policies(node);
@@ -266,7 +271,7 @@ impl World {
     pub(crate) fn ssh_up(&mut self, node: Ix, boot: u64) {
         let Some(machine) = self.machine_at_boot(node, boot) else { return };
         machine.ssh = true;
-        if self.scenario.starts_at_boot {
+        if self.starts_at_boot(node) {
             self.soon(self.scenario.boot_seconds * 200, SimEvent::CorosyncUp(node, boot));
         }
     }

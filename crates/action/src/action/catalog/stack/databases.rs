@@ -8,7 +8,7 @@ use super::forecast::Prospect;
 use super::lineup::Lineup;
 use super::winner::CibOwner;
 use super::{ConnectedMember, Members, PlanDraft, RemarkLevel, Situation, names};
-use crate::model::tools::outage::stored::{NewestCopy, StoredCopies};
+use crate::model::tools::outage::stored::{NewestCopy, StoredCopies, StoredDatabase};
 use crate::model::{Fix, Item, NodeName, ResourceId, fix, own, shell};
 use crate::situation::remark::{Remark, RemarkKind, RemarkMessage};
 use crate::wire::Argv;
@@ -16,7 +16,7 @@ use crate::wire::Argv;
 /// A database of which no instance is promoted.
 pub(super) struct StartingDatabase<'a> {
     name: &'a ResourceId,
-    service: &'a ResourceId,
+    stored: &'a StoredDatabase,
     /// `None`: hatui cannot compare its copies.
     compared: Option<ComparedCopies<'a>>,
 }
@@ -44,7 +44,7 @@ impl<'a> StartingDatabase<'a> {
                 let newest = copies.newest(|count| leader.may_keep_quorum(count, members.names.len()));
                 ComparedCopies { copies, newest }
             });
-            databases.push(Self { name, service: &stored.service, compared });
+            databases.push(Self { name, stored, compared });
         }
         databases
     }
@@ -94,7 +94,7 @@ impl<'a> StartingDatabase<'a> {
     pub(super) fn report(&self, draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, prospect: Prospect<'_>) {
         let name = self.name;
         let Some(ComparedCopies { copies, newest }) = &self.compared else {
-            return draft.note(format!("which copy of {name} is the newest is not checked"));
+            return self.report_uncompared(draft, lineup, prospect);
         };
         if let NewestCopy::On { old_primaries, .. } = newest {
             for old in old_primaries.iter().filter(|old| lineup.kept_out.contains_key(*old)) {
@@ -106,7 +106,7 @@ impl<'a> StartingDatabase<'a> {
                 draft.remark(RemarkLevel::Warn, RemarkMessage { kind: RemarkKind::KeptOut, text }, fix);
             }
         }
-        let promoted = prospect.serving_nodes(self.service);
+        let promoted = prospect.serving_nodes(&self.stored.service);
         let source = self.source(lineup);
         // The start of a further node compares the copies again. The end of a standby does not.
         let is_last_comparison = lineup.absent.is_empty();
@@ -138,6 +138,20 @@ impl<'a> StartingDatabase<'a> {
         draft.remarks.push(Remark::lost_writes(name, false, &cause).help(fix));
     }
 
+    /// Without the control data, only the mark of its agent can show a loss.
+    fn report_uncompared(&self, draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, prospect: Prospect<'_>) {
+        let name = self.name;
+        let left_out: Vec<_> =
+            self.stored.last_primaries.iter().filter(|node| !lineup.nodes.contains_key(node)).collect();
+        let stays_down = prospect.serving_nodes(&self.stored.service).is_some_and(|nodes| nodes.is_empty());
+        if left_out.is_empty() || stays_down {
+            return draft.note(format!("which copy of {name} is the newest is not checked"));
+        }
+        let cause = format!("{name} would run without {}, which was its last primary", names(left_out));
+        let fix = fix!["if the other nodes can run, start all: ", own!["cluster", "start"]];
+        draft.remarks.push(Remark::lost_writes(name, false, &cause).help(fix));
+    }
+
     /// The copies, and the node with the newest one, if this plan lets the scheduler promote it.
     fn promoted_source(
         &self,
@@ -145,7 +159,7 @@ impl<'a> StartingDatabase<'a> {
         prospect: Prospect<'_>,
     ) -> Option<(&StoredCopies<'a>, &'a NodeName)> {
         let source = self.source(lineup).ok()??;
-        let is_promoted = prospect.serving_nodes(self.service).is_some_and(|nodes| nodes.contains(&source));
+        let is_promoted = prospect.serving_nodes(&self.stored.service).is_some_and(|nodes| nodes.contains(&source));
         (is_promoted && lineup.is_at_rest()).then_some((&self.compared.as_ref()?.copies, source))
     }
 

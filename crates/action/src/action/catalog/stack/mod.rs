@@ -5,9 +5,10 @@
 //!
 //! Start and survive know first, and change afterwards: which nodes take part (`lineup`), whose CIB they will have (`winner`),
 //! whether they have quorum (`votes`), what each volume allows (`volume`, `age`), which copy of a database is the newest
-//! (`databases`), and what the scheduler makes of all that (`forecast`).
+//! (`databases`), and what the scheduler makes of all that (`forecast`). `boot` keeps a survivor from joining by itself.
 
 mod age;
+mod boot;
 mod corosync_files;
 mod databases;
 mod drbd_quorum;

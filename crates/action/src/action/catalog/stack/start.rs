@@ -7,7 +7,7 @@ use super::lineup::{Lineup, Outset, QdeviceStart};
 use super::volume::{Decision, StartingVolume};
 use super::votes::{self, OwnQuorum};
 use super::{
-    AFTERWARDS, Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, primaries,
+    AFTERWARDS, Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, boot, joined, list, primaries,
     reunion, winner,
 };
 use crate::model::{Fix, NodeName, Remedy, fix, own};
@@ -73,6 +73,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     lineup.dismiss_kept_out(draft);
     lineup.release_services(draft);
     prospect.await_services(draft, &lineup, &volumes, &conditions);
+    boot::follow_return(draft, &lineup);
     for staying in reunion::after_start(draft, &lineup, &volumes) {
         let level =
             if draft.steps.is_empty() && lineup.absent.is_empty() { RemarkLevel::Refuse } else { RemarkLevel::Warn };

@@ -13,15 +13,15 @@ use super::lineup::{Lineup, Outset, QdeviceStart};
 use super::volume::{Decision, StartingVolume, demote};
 use super::votes::{self, OwnQuorum};
 use super::{
-    Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
+    Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, boot, joined, list, native,
+    winner,
 };
 use crate::action::stack_state::sign_of_life;
 use crate::model::tools::known_agents::{FenceSwitch, FenceTraits};
-use crate::model::tools::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
+use crate::model::tools::outage::survival::{CopyAge, Survival};
 use crate::model::{DrbdName, DrbdRole, Fix, NodeName, NodeState, Remedy, fix, own, quoted};
 use crate::situation::operands::{DrbdTask, FenceAction};
 use crate::situation::remark::RemarkMessage;
-use crate::wire::Argv;
 
 /// A monitor follows each start at once. If it met the forced copy as Primary, it would count that as a failure.
 const FIRST_MONITOR: Duration = Duration::from_secs(5);
@@ -59,11 +59,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     let taken: Vec<_> = volumes.iter().filter(|volume| volume.decision == Decision::Take).collect();
     if lineup.needs_quorum_first() {
-        let first = draft.steps.len();
         prepare_return_of_the_dead(draft, &lineup, &taken);
-        for step in &mut draft.steps[first..] {
-            step.argv = lineup.leader.member.on_cib(step.argv.clone());
-        }
     }
     let stopped = lineup.start_corosync(draft, QdeviceStart::Later);
     for database in &lineup.databases {
@@ -321,8 +317,16 @@ fn sbd_can_fence(lineup: &Lineup<'_>, node: &NodeName) -> bool {
 }
 
 fn prepare_return_of_the_dead(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, taken: &[&StartingVolume<'_>]) {
+    let use_file_before_pacemaker = |draft: &mut PlanDraft<'_>| {
+        if let Some(step) = draft.steps.last_mut().filter(|_| lineup.needs_quorum_first()) {
+            step.argv = lineup.leader.member.on_cib(step.argv.clone());
+        }
+    };
     write_record(draft, lineup, taken);
+    use_file_before_pacemaker(draft);
+    boot::disable(draft, lineup);
     winner::outrank_absent(draft, lineup.leader, &lineup.absent);
+    use_file_before_pacemaker(draft);
 }
 
 /// The record comes before what it lists, so that an interrupted plan leaves nothing unrecorded.
@@ -344,8 +348,8 @@ fn write_record(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, taken: &[&Starti
             record.without_quorum.insert(volume.name.clone());
         }
     }
-    let argv = Argv::new("crm_attribute").args(["-t", "crm_config", "-n", SURVIVAL_OPTION, "-v", &record.to_string()]);
-    draft.run_on(lineup.leader.node, "record who has survived, and what is forced", argv);
+    boot::add_to_record(&mut record, lineup);
+    draft.run_on(lineup.leader.node, "record who has survived, and what is forced", boot::record_command(&record));
 }
 
 /// Makes a volume promotable, on the survivors only.

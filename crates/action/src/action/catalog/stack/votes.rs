@@ -199,17 +199,10 @@ fn go_without_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
 
 /// Nothing on the survivors can keep the dead nodes from forming a cluster of their own.
 fn warn_of_second_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
-    if lineup.quorum_of(lineup.absent.len()) == OwnQuorum::No {
-        return;
+    if lineup.can_be_outlived() {
+        let survivors = lineup.names();
+        let message = format!("{} can get quorum without {survivors}, and serve old data", list(&lineup.absent));
+        let fix = format!("power a repaired node on only while it can reach {survivors}");
+        draft.remark(RemarkLevel::Warn, message, Fix::advice(fix));
     }
-    let survivors = lineup.names();
-    let mut message = format!("{} can get quorum without {survivors}, and serve old data", list(&lineup.absent));
-    let mut fix = format!("power a repaired node on only while it can reach {survivors}");
-    if lineup.nodes.values().any(|member| member.stored.starts_at_boot) {
-        message = format!(
-            "{message}; after that, powering {survivors} on is enough to roll back their configuration and data"
-        );
-        fix = format!("{fix}. To prevent the roll-back, on {survivors}: systemctl disable pacemaker");
-    }
-    draft.remark(RemarkLevel::Warn, message, Fix::advice(fix));
 }

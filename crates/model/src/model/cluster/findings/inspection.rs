@@ -17,6 +17,9 @@ pub(super) fn setup(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     // `cluster survive` edits the files of DRBD on the survivors, and its own finding says so.
     let problems = inspection.problems.iter();
     let problems = problems.filter(|one| one.rule != Rule::DrbdFileDiffers || survival::survival(context).is_none());
+    // The fix of this finding would undo a protection.
+    let is_boot_disabled = survival::survival(context).is_some_and(|record| !record.disabled_units.is_empty());
+    let problems = problems.filter(|one| one.rule != Rule::PacemakerNotAtBoot || !is_boot_disabled);
     let unchecked = inspection.unchecked.iter().map(|(rule, why)| unknown(*rule, Topic::Cluster, why));
     problems.cloned().map(raise).chain(unchecked).collect()
 }

@@ -23,6 +23,7 @@ pub(super) fn survived(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         survival.copies.iter().map(|(name, age)| format!("{name} taken as the newest copy ({})", age.description())),
     );
     forced.extend(survival.without_quorum.iter().map(|name| format!("DRBD's quorum of {name} off")));
+    forced.extend(survival.disabled_units.keys().map(|node| format!("no start at boot on {node}")));
     let forced = if forced.is_empty() { "the constraint and the votes".to_owned() } else { forced.join("; ") };
     let members = context.status().into_iter().flat_map(|status| &status.members);
     let down = joined(members.filter(|member| !member.state().is_up()).map(|member| &member.name), ", ");

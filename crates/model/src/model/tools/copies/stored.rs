@@ -22,8 +22,13 @@ pub(crate) fn stored_databases(configuration: CibElement<'_>) -> BTreeMap<Resour
 
         // The paths of a bundle are those within its container.
         let is_readable = !profile.control_question.is_empty() && service.name() != "bundle";
-        let marks = is_readable.then(|| ConfiguredDatabase { configuration, primitive, profile }.marks());
-        databases.insert(primitive.id().into(), StoredDatabase { service: service.id().into(), marks });
+        let database = ConfiguredDatabase { configuration, primitive, profile };
+        let stored = StoredDatabase {
+            service: service.id().into(),
+            last_primaries: database.nodes(|node| database.shows(node, profile.last_primary)),
+            marks: is_readable.then(|| database.marks()),
+        };
+        databases.insert(primitive.id().into(), stored);
     }
     databases
 }
@@ -69,8 +74,8 @@ impl<'c> ConfiguredDatabase<'c> {
     }
 
     fn shows(self, node: CibElement<'c>, marks: Marks) -> bool {
-        let passes =
-            |(source, test): &(SignSource, SignTest)| test.passes(self.value(node, *source), |text| self.filled(text));
+        let filled = |text: &str| if text == "{node}" { node.get("uname").to_owned() } else { self.filled(text) };
+        let passes = |(source, test): &(SignSource, SignTest)| test.passes(self.value(node, *source), filled);
         !marks.is_empty() && marks.iter().all(passes)
     }
 
@@ -79,6 +84,7 @@ impl<'c> ConfiguredDatabase<'c> {
         match source {
             SignSource::Score => node.parameter(&self.filled("master-{id}")),
             SignSource::Attribute(name) => node.parameter(&self.filled(name)),
+            SignSource::Property(name) => self.configuration.option(&self.filled(name)),
             _ => None,
         }
     }

@@ -14,13 +14,14 @@ pub use cib::{
 pub(crate) use cib::{HandlerConstraint, StoredMember};
 pub(crate) use copy::StoredVolume;
 pub use copy::{DrbdFile, StoredCopy, threshold};
-pub(crate) use database::{ControlData, CopyMarks, StoredDatabase, VetoAttribute};
-pub use database::{NewestCopy, StoredCopies};
+pub(crate) use database::{ControlData, ControlState, CopyMarks, VetoAttribute};
+pub use database::{NewestCopy, StoredCopies, StoredDatabase};
 pub(crate) use forecast::Forecasts;
 pub use forecast::{ForecastQuestion, StartedCluster};
 
 use std::collections::BTreeMap;
 
+use super::survival::StackUnits;
 use crate::model::tools::drbd::replication::{DiskState, DrbdRole};
 use crate::model::values::ids::{DrbdName, NodeName, ResourceId};
 use crate::model::values::text::Text;
@@ -35,7 +36,8 @@ pub struct StoredState {
     pub corosync_conf: String,
     /// The checksum of Corosync's `authkey`; `None`: there is none, or it is not read.
     pub authkey_sum: Option<Text>,
-    pub starts_at_boot: bool,
+    /// The units of the stack that start at boot.
+    pub enabled_units: StackUnits,
     pub files: BTreeMap<DrbdName, DrbdFile>,
     pub copies: BTreeMap<DrbdName, StoredCopy>,
     /// The resources whose metadata cannot be read, with the reason.

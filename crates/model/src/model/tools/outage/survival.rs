@@ -18,6 +18,17 @@ pub const SUSPENDED_MARK: &str = "# hatui-survive: was";
 /// The minutes from 1970 to 2026. No counter that people raise is that high.
 const FIRST_MINUTE: u64 = 29_453_760;
 
+/// The units that start Corosync at boot, and so must all be disabled to keep a node out.
+const STACK_UNITS: [&str; 3] = ["corosync", "corosync-qdevice", "pacemaker"];
+
+/// Some of these units.
+pub type StackUnits = BTreeSet<&'static str>;
+
+/// `None`: it is none of these units. Names come from the nodes and go to `systemctl`, so no other one is kept.
+pub(crate) fn stack_unit(name: &str) -> Option<&'static str> {
+    STACK_UNITS.into_iter().find(|unit| *unit == name)
+}
+
 /// Who survived, when, and what was forced. Later releases may add keys, which this one passes over.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Survival {
@@ -28,6 +39,8 @@ pub struct Survival {
     pub copies: BTreeMap<DrbdName, CopyAge>,
     /// The volumes whose DRBD quorum is off in the files of the survivors.
     pub without_quorum: BTreeSet<DrbdName>,
+    /// The units that hatui has disabled at boot, by their nodes.
+    pub disabled_units: BTreeMap<NodeName, StackUnits>,
 }
 
 /// What is known of a copy, compared with those that cannot be read. The worst is the greatest.
@@ -75,6 +88,13 @@ impl Survival {
                     survival.copies = pairs.map(|(name, age)| (DrbdName::new(name), CopyAge::parse(age))).collect();
                 }
                 "drbd-quorum-off" => survival.without_quorum = items.map(DrbdName::new).collect(),
+                "boot-off" => {
+                    for (node, unit) in items.filter_map(|item| item.rsplit_once(':')) {
+                        if let Some(unit) = stack_unit(unit) {
+                            survival.disabled_units.entry(NodeName::new(node)).or_default().insert(unit);
+                        }
+                    }
+                }
                 _ => {}
             }
         }
@@ -116,6 +136,13 @@ impl fmt::Display for Survival {
         if !self.without_quorum.is_empty() {
             write!(f, " drbd-quorum-off={}", joined(&self.without_quorum, ","))?;
         }
+        if !self.disabled_units.is_empty() {
+            let mut items = Vec::new();
+            for (node, units) in &self.disabled_units {
+                items.extend(units.iter().map(|unit| format!("{node}:{unit}")));
+            }
+            write!(f, " boot-off={}", items.join(","))?;
+        }
         Ok(())
     }
 }
@@ -133,7 +160,9 @@ mod tests {
 
     #[test]
     fn record_is_read_as_written_and_later_keys_are_passed_over() {
-        let value = "at=1798340400 nodes=a,b dead=c copies=db:current,store:old drbd-quorum-off=store";
+        let value = "at=1798340400 nodes=a,b dead=c copies=db:current,store:old drbd-quorum-off=store \
+                     boot-off=a:corosync,a:pacemaker,b:pacemaker";
+        assert_eq!(Survival::parse("boot-off=a:ssh,a:--now").disabled_units, BTreeMap::new());
         assert_eq!(Survival::parse(&format!("{value} later=1")).to_string(), value);
         assert_eq!(Survival::parse("copies=store:later").copies[&DrbdName::new("store")], CopyAge::PossiblyOld);
         assert_eq!(Survival::parse("at=99999999999999999999").summary(), "a node survived without the others");

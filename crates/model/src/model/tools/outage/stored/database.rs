@@ -1,7 +1,11 @@
 //! Which copy of a database is the newest, by what the nodes have on their disks.
 //!
-//! Two witnesses must agree. The agent marks its primary in the CIB, and each promotion of PostgreSQL begins a higher timeline.
+//! Two sources must agree. The agent marks its primary in the CIB, and a promotion of PostgreSQL usually begins a higher timeline.
 //! A primary that was lost keeps its mark under PAF, so the CIB alone can name several.
+//!
+//! Equal timelines prove nothing. `pgsql` with `restart_on_promote` keeps the timeline, and two copies that take over without each
+//! other reach the same number. The highest epoch proves nothing either, because any edit on a lone node raises it. So among the
+//! copies of one timeline, every trace of a primary must point to the same node.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,6 +18,8 @@ use crate::model::values::units::joined;
 pub struct StoredDatabase {
     /// Its clone or bundle.
     pub service: ResourceId,
+    /// What its agent has marked, also if the copies cannot be compared.
+    pub last_primaries: BTreeSet<NodeName>,
     /// `None`: hatui cannot compare its copies.
     pub marks: Option<CopyMarks>,
 }
@@ -46,18 +52,26 @@ pub struct VetoAttribute {
 
 /// What `pg_controldata` prints of one copy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "separate lines of its answer")]
 pub struct ControlData {
-    /// Whether it has run as a primary, and was not shut down since.
-    pub is_open_primary: bool,
-    /// The same as a replica.
-    pub is_open_replica: bool,
+    pub state: ControlState,
     /// Whether a server runs on it.
     pub is_running: bool,
     /// `None`: a base backup that was never started. That of a replica can lag behind the log that it has received.
     pub timeline: Option<u32>,
     /// Whether the lock file of its agent is there.
     pub is_locked: bool,
+}
+
+/// How a copy has last run. Both agents start each copy as a replica, so a former primary can have the state of one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ControlState {
+    /// It runs as a primary, or has crashed as one.
+    OpenPrimary,
+    ShutDownPrimary,
+    OpenReplica,
+    ShutDownReplica,
+    /// A base backup that was never started.
+    Backup,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -126,6 +140,7 @@ impl<'a> StoredCopies<'a> {
                 for earlier in marked.iter().chain(open.iter().copied()).filter(|earlier| *earlier != node) {
                     self.require_ended_before(earlier, node)?;
                 }
+                self.require_only_primary_of_its_timeline(node)?;
                 Ok(NewestCopy::On { node, old_primaries: open.into_iter().filter(|old| *old != node).collect() })
             }
             _ => Err(format!("{} have been the primary on the same timeline", joined(rivals, " and "))),
@@ -136,18 +151,66 @@ impl<'a> StoredCopies<'a> {
         let unread: Vec<_> = self.marks.holders.iter().filter(|node| self.control(node).is_none()).collect();
         let timelines: BTreeSet<_> = self.disks.keys().filter_map(|node| self.timeline(node)).collect();
         if !unread.is_empty() {
-            Err(self.unread(&unread))
-        } else if timelines.len() > 1 || self.disks.keys().any(|node| self.is_open_primary(node)) {
-            Err(format!("the CIB names no last primary, and {}", self.timelines()))
-        } else {
-            Ok(NewestCopy::Any)
+            return Err(self.unread(&unread));
         }
+        if timelines.len() > 1 || self.disks.keys().any(|node| self.is_open_primary(node)) {
+            return Err(format!("the CIB names no last primary, and {}", self.timelines()));
+        }
+        for node in self.disks.keys() {
+            if let Some(named) = self.own_marks(node).and_then(|own| own.last_primaries.first()) {
+                return Err(format!("the newest CIB names no last primary, but that of {node} names {named}"));
+            }
+            if self.control(node).is_some_and(|control| control.is_locked) {
+                return Err(format!("the CIB names no last primary, but {node} has the lock of one"));
+            }
+        }
+        // Before the first start, the copy from which the others were made has this state, and both agents choose it.
+        let former: Vec<_> = self.disks.keys().filter(|node| self.is_in(node, ControlState::ShutDownPrimary)).collect();
+        if former.len() > 1 {
+            return Err(format!("{} have been the primary on the same timeline", joined(former, " and ")));
+        }
+        Ok(NewestCopy::Any)
+    }
+
+    /// Fails if another copy that the timelines do not show to be older may have been a primary.
+    fn require_only_primary_of_its_timeline(&self, node: &NodeName) -> Result<(), String> {
+        for other in self.disks.keys().copied().filter(|other| *other != node) {
+            let own_primaries = self.own_marks(other).map(|own| &own.last_primaries);
+            let Some(control) = self.control(other) else {
+                // A mark that the newest CIB has too was judged with that CIB.
+                let names_itself = own_primaries.is_some_and(|named| named.contains(other));
+                if names_itself && !self.marks.last_primaries.contains(other) {
+                    return Err(self.unread(&[other]));
+                }
+                continue;
+            };
+            if control.timeline != self.timeline(node) {
+                continue;
+            }
+
+            let names_other =
+                |owner: &&NodeName| self.own_marks(owner).is_some_and(|own| own.last_primaries.contains(other));
+            let is_named_by = |owner| self.own_marks(owner).is_some_and(|own| own.last_primaries.contains(node));
+            let trace = if control.state == ControlState::ShutDownPrimary {
+                format!("{other} was shut down as a primary")
+            } else if control.is_locked {
+                format!("{other} has the lock of a primary")
+            } else if let Some(owner) = self.disks.keys().copied().find(names_other) {
+                format!("the CIB of {owner} names {other} as the primary")
+            } else if let Some(owner) = [node, other].into_iter().find(|owner| !is_named_by(owner)) {
+                format!("the CIB of {owner} does not name {node} as the primary")
+            } else {
+                continue;
+            };
+            return Err(format!("{node} and {other} are on the same timeline, and {trace}"));
+        }
+        Ok(())
     }
 
     /// A copy that has taken over without the other one counts its timelines by itself, so it can be the later one with a lower number.
     fn require_ended_before(&self, earlier: &NodeName, node: &NodeName) -> Result<(), String> {
         let rank = |own: &NodeName| self.own_cib(own).map(StoredCib::rank);
-        if self.control(earlier).is_some_and(|control| control.is_open_primary && control.is_running) {
+        if self.is_open_primary(earlier) && self.control(earlier).is_some_and(|control| control.is_running) {
             Err(format!("it still runs as a primary on {earlier}"))
         } else if rank(earlier) > rank(node) {
             Err(format!("{earlier} has a newer CIB than {node}, but {}", self.timelines()))
@@ -169,8 +232,8 @@ impl<'a> StoredCopies<'a> {
     }
 
     pub fn has_crashed(&self, node: &NodeName) -> bool {
-        self.control(node)
-            .is_some_and(|control| (control.is_open_primary || control.is_open_replica) && !control.is_running)
+        let is_open = self.is_open_primary(node) || self.is_in(node, ControlState::OpenReplica);
+        is_open && self.control(node).is_some_and(|control| !control.is_running)
     }
 
     fn timeline(&self, node: &NodeName) -> Option<u32> {
@@ -178,7 +241,11 @@ impl<'a> StoredCopies<'a> {
     }
 
     fn is_open_primary(&self, node: &NodeName) -> bool {
-        self.control(node).is_some_and(|control| control.is_open_primary)
+        self.is_in(node, ControlState::OpenPrimary)
+    }
+
+    fn is_in(&self, node: &NodeName, state: ControlState) -> bool {
+        self.control(node).is_some_and(|control| control.state == state)
     }
 
     fn own_cib(&self, node: &NodeName) -> Option<&'a StoredCib> {
