@@ -4,6 +4,7 @@ mod departures;
 mod losses;
 mod moves;
 mod own_host;
+mod pasted;
 mod present_state;
 mod previews;
 mod returns;

@@ -2,7 +2,9 @@
 
 use hatui_action::forecast::whatif::Question;
 use hatui_app::session::CheckScope;
+use hatui_base::wire::Argv;
 use hatui_model::model::NodeName;
+use hatui_sim::{Fault, FaultTarget};
 use serde_json::json;
 
 use super::previews::with_only_an_old_copy;
@@ -96,4 +98,26 @@ async fn failover_through_a_device_that_reports_too_early_says_so() {
     let mut pair = Pair::changed(WITH_FENCING, &[[&old, &new]]).await;
     assert_has(&pair.next_failover().await, &["can run twice, because fence-ha-node-1 has method=cycle"]);
     assert!(!Pair::start(WITH_FENCING).await.next_failover().await.contains("twice"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn node_that_a_drill_can_power_on_is_confirmed_as_off_only_by_name() {
+    for (run, expected) in [
+        ("nodes=ha-node-2 state=running", json!(["power-on:ha-node-2"])),
+        ("nodes=ha-node-2 state=stopped", json!([])),
+        ("nodes=ha-node-1 state=running", json!([])),
+    ] {
+        let mut pair = Pair::start(WITH_FENCING).await;
+        let mark =
+            format!("version=1 kind=drill id=1 by=root@desk since=1767621600 {run} turn=1767621600 expects=fencing");
+        pair.0.run_on_first_node(Argv::new("crm_attribute").args(["-t", "crm_config", "-n", "hatui-run", "-v", &mark]));
+        pair.0.demo.with_sim(|sim| {
+            sim.inject(&Fault { what: FaultTarget::Fencing(1), repairs: false });
+            sim.kill_node(1);
+        });
+        pair.0.pass(MINUTE).await;
+        let page = pair.preview("stonith confirm ha-node-2").await;
+        assert!(page.contains("confirm to the cluster that ha-node-2 is off"), "{page}");
+        assert_eq!(pair.json()["consequences"], expected, "{page}");
+    }
 }

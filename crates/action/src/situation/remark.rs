@@ -74,6 +74,8 @@ pub enum RemarkKind {
     StaysDown(Vec<crate::model::ResourceId>),
     /// The resources of a node that stops are not recovered.
     ShutdownLock,
+    /// A block of commands begins a maintenance and ends it, so that the cluster never has it.
+    SkippedMaintenance,
     /// The action is refused, unless the operator confirms this by its name.
     Consequence(Consequence),
 }
@@ -101,6 +103,10 @@ pub enum Consequence {
     OtherCluster(Text),
     /// This fence device would get a plug that its owner does not mean.
     WrongPlug(Text),
+    /// A service is interrupted by commands that were written to run in maintenance.
+    NoMaintenance,
+    /// The cluster is told that this node is off, while a drill can power it on.
+    PowerOn(NodeName),
 }
 
 impl Consequence {
@@ -125,7 +131,9 @@ impl fmt::Display for Consequence {
             Self::Veto(node) => write!(f, "veto:{node}"),
             Self::OldPrimary(node) => write!(f, "old-primary:{node}"),
             Self::WrongPlug(device) => write!(f, "wrong-plug:{device}"),
+            Self::PowerOn(node) => write!(f, "power-on:{node}"),
             Self::NodeLoss => f.write_str("node-loss"),
+            Self::NoMaintenance => f.write_str("no-maintenance"),
             Self::ClusterExit => f.write_str("cluster-exit"),
             Self::OtherCluster(name) => write!(f, "other-cluster:{name}"),
         }

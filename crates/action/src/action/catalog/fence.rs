@@ -10,11 +10,12 @@ use super::{
 use crate::forecast::whatif::{self};
 use crate::model::FenceObstacle;
 use crate::model::claim::Verdict;
+use crate::model::tools::run_mark::RunKind;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix, own};
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
 use crate::situation::operands::FenceAction;
-use crate::situation::remark::RemarkMessage;
+use crate::situation::remark::{Consequence, Remark, RemarkMessage};
 
 /// Fences a node.
 pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
@@ -265,6 +266,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
         draft.remark(RemarkLevel::Warn, message, Fix::start_missing_nodes());
     }
     warn_if_fencing_failed(&mut draft, node);
+    guard_against_drill(&mut draft, node);
     for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node), Departure::Loss) {
         // The preview warns about the others.
         if copies.level == Verdict::Healthy {
@@ -279,4 +281,15 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     draft.expected.push(expect);
     draft.request = PreviewRequest::Copy(vec![PreviewStep::Plan(vec!["--node-down".to_owned(), node.to_string()])]);
     draft.finish(Undo::No("the cluster recovers its services on other nodes at once".to_owned()))
+}
+
+/// A drill powers its node on if the fencing fails, so a look at the machine proves nothing for long. This is no refusal, because the
+/// hatui of that drill may have died.
+fn guard_against_drill(draft: &mut PlanDraft<'_>, node: &NodeName) {
+    let Some(mark) = draft.situation.cluster.run_mark() else { return };
+    let is_in_fault = mark.nodes.contains(node) && mark.turn.as_ref().is_some_and(|turn| turn.has_fencing);
+    if mark.kind == Some(RunKind::Drill) && is_in_fault && !mark.has_stopped {
+        let text = format!("a drill can power {node} on again at any moment");
+        draft.remarks.push(Remark::of_consequence(Consequence::PowerOn(node.clone()), text).help(mark.way_on()));
+    }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, PreviewRequest};
+use crate::forecast::preview::Preview;
 use crate::forecast::preview::drbd_risks::ways_of_stranded;
 use crate::forecast::preview::losses::{
     fencing, is_accepted, is_healthy, lost_writes, unsent_writes, way_to_newer_copy,
@@ -126,8 +127,22 @@ pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
             | Consequence::Veto(_)
             | Consequence::OldPrimary(_)
             | Consequence::OtherCluster(_)
-            | Consequence::WrongPlug(_) => {}
+            | Consequence::WrongPlug(_)
+            | Consequence::NoMaintenance
+            | Consequence::PowerOn(_) => {}
         }
+    }
+}
+
+/// Who puts a maintenance around a change wants no service touched, so an interruption is then more than a line of the preview.
+pub(super) fn raise_skipped_maintenance(plan: &mut ActionPlan, preview: &Preview) {
+    let later = plan.forecast.iter().flat_map(|forecast| &forecast.later);
+    let mut changes = preview.changes().iter().chain(preview.later_changes()).chain(later);
+    let Some(change) = changes.find(|change| change.kind.interrupts() && !change.blocked) else { return };
+    let harm = format!("{} would be interrupted", change.resource);
+    for remark in plan.remarks.iter_mut().filter(|remark| remark.kind == RemarkKind::SkippedMaintenance) {
+        let text = format!("{harm}, because {}", remark.text);
+        *remark = Remark { fix: remark.fix.take(), ..Remark::of_consequence(Consequence::NoMaintenance, text) };
     }
 }
 

@@ -281,6 +281,7 @@ impl ActionPlan {
         if let Some(remark) = own_host::remark(&plan, preview, situation.cluster) {
             plan = plan.with(remark);
         }
+        consequences::raise_skipped_maintenance(&mut plan, preview);
         plan.require_consequences();
         // Keeping the constraint helps only if nothing else refuses the move.
         if plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse).count() > 1 {

@@ -118,6 +118,12 @@ impl<'a> Editor<'a> {
             ConfigEdit::DeleteLevels { index, target, devices } => self.delete_levels(*index, target.as_ref(), devices),
             ConfigEdit::AddTopology(targets) => self.add_topology(targets),
             ConfigEdit::ListingOf { .. } => Ok(()),
+            ConfigEdit::SkipMaintenance { text } => {
+                let message = RemarkMessage { kind: RemarkKind::SkippedMaintenance, text: text.clone() };
+                let fix = Fix::advice("run these two lines apart from the others");
+                self.remark(Remark::new(RemarkLevel::Warn, message).help(fix));
+                Ok(())
+            }
             ConfigEdit::PassOver { text, fix } => {
                 match fix {
                     Some(fix) => self.warn(text.clone(), Fix::advice(*fix)),

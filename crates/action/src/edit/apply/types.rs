@@ -82,6 +82,10 @@ pub(crate) enum ConfigEdit {
     ListingOf {
         cluster: String,
     },
+    /// Changes nothing, and says which lines begin and end a maintenance that the cluster never has.
+    SkipMaintenance {
+        text: String,
+    },
     /// Changes nothing, and says what was left out. With a fix it is a warning.
     PassOver {
         text: String,
@@ -322,7 +326,11 @@ impl ConfigEdit {
             }
             Self::DeleteColocation { resource, with } => vec![resource, with],
             Self::AddTopology(targets) => targets.iter().flat_map(|target| &target.levels).flatten().collect(),
-            Self::Create(_) | Self::DeleteLevels { .. } | Self::ListingOf { .. } | Self::PassOver { .. } => Vec::new(),
+            Self::Create(_)
+            | Self::DeleteLevels { .. }
+            | Self::ListingOf { .. }
+            | Self::SkipMaintenance { .. }
+            | Self::PassOver { .. } => Vec::new(),
         };
         ids.into_iter().map(String::as_str).collect()
     }

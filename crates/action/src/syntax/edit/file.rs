@@ -74,7 +74,7 @@ fn with_plain_line_ends(text: &str) -> String {
     if is_doubled { text.replace("\n\n", "\n") } else { text }
 }
 
-/// A warning if one line begins a maintenance and a later one ends it. It would protect nothing.
+/// Finds a line that begins a maintenance, and a later one that ends it. That would protect nothing.
 fn maintenance_bracket(commands: &[EditCommand]) -> Option<ConfigEdit> {
     let mut earlier = BTreeMap::new();
     for command in commands {
@@ -87,7 +87,7 @@ fn maintenance_bracket(commands: &[EditCommand]) -> Option<ConfigEdit> {
                         "line {} undoes the {} of line {}: all lines take effect at once, so it protects nothing",
                         command.line?, own.name, first?
                     );
-                    return Some(ConfigEdit::PassOver { text, fix: Some("run these two lines apart from the others") });
+                    return Some(ConfigEdit::SkipMaintenance { text });
                 }
             }
         }
