@@ -149,7 +149,7 @@ fn length_text(plans: &[FaultPlan]) -> String {
 }
 
 pub(super) const BLOCKED_HOST: &str =
-    "a server that counts connections without a login, as MariaDB does, will block this host";
+    "a server may block a host that connects without a login; hatui stops if it finds MariaDB, MySQL or OpenSSH";
 
 pub fn put_preview(session: &Session, page: &mut PageBuilder) {
     let (Some(drill), Some(client)) = (session.drill(), session.client()) else { return };

@@ -20,6 +20,26 @@ const HARMLESS_PORTS: [(&[&str], u16); 4] = [
     (&["redis", "valkey"], 6379),
 ];
 
+/// The usual port of MariaDB and MySQL. [`blocking_server`] finds them on any other one.
+const MYSQL_PORT: u16 = 3306;
+
+const BLOCKED_BY_MYSQL: &str = "MariaDB and MySQL block this host after 100 connections without a login";
+
+/// The first release of OpenSSH with `PerSourcePenalties`, which is on by default.
+const PENALISING_OPENSSH: [u32; 2] = [9, 8];
+
+/// Why a server that begins a connection with these bytes must get no further one; `None`: it is not known to block a host.
+pub fn blocking_server(greeting: &[u8]) -> Option<&'static str> {
+    // A short packet with the number 0: the handshake of protocol 10, or the error for a host that may not connect.
+    if let [_, 0, 0, 0, 10 | 0xff, ..] = greeting {
+        return Some(BLOCKED_BY_MYSQL);
+    }
+    let version = String::from_utf8_lossy(greeting.strip_prefix(b"SSH-2.0-OpenSSH_")?);
+    let mut numbers = version.split(|c: char| !c.is_ascii_digit()).map(str::parse::<u32>);
+    let release = [numbers.next()?.ok()?, numbers.next()?.ok()?];
+    (release >= PENALISING_OPENSSH).then_some("OpenSSH blocks this host after a few connections without a login")
+}
+
 /// What the client asks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClientTarget {
@@ -57,6 +77,9 @@ impl ClientChoice {
             _ if text.contains(char::is_whitespace) || text.contains(char::is_control) => Err("it has a space"),
             _ if has_wrong_port => Err("its port is no number from 1 to 65535"),
             (_, "http" | "https") if !host.is_empty() => Ok(Self::Given(ClientTarget::Url(text.to_owned()))),
+            (_, "tcp") if host.rsplit(':').next().is_some_and(|port| port.parse() == Ok(MYSQL_PORT)) => {
+                Err(BLOCKED_BY_MYSQL)
+            }
             (_, "tcp") if host == rest && has_port(host) => Ok(Self::Given(ClientTarget::Port(host.to_owned()))),
             _ => Err("it is neither an HTTP or HTTPS URL nor HOST:PORT"),
         }
@@ -215,6 +238,23 @@ mod tests {
     use super::*;
 
     #[test]
+    fn server_that_would_block_this_host_is_known_by_its_greeting() {
+        let table: [(&[u8], bool); 8] = [
+            (b"\x5a\0\0\0\x0a5.5.5-10.11.6-MariaDB\0", true),
+            (b"\x48\0\0\0\xff\x6a\x04Host", true),
+            (b"SSH-2.0-OpenSSH_9.8\r\n", true),
+            (b"SSH-2.0-OpenSSH_10.0p2 Debian-7\r\n", true),
+            (b"SSH-2.0-OpenSSH_9.2p1 Debian-2\r\n", false),
+            (b"SSH-2.0-OpenSSH_", false),
+            (b"220 mail.example ESMTP\r\n", false),
+            (b"", false),
+        ];
+        for (greeting, blocks) in table {
+            assert_eq!(blocking_server(greeting).is_some(), blocks, "{}", greeting.escape_ascii());
+        }
+    }
+
+    #[test]
     fn target_is_a_url_or_a_port_and_shows_no_secret() {
         let shown = |text| match ClientChoice::parse(text) {
             Ok(ClientChoice::Given(target)) => Some(target.to_string()),
@@ -223,7 +263,10 @@ mod tests {
         let table = [
             ("https://shop.example/health?token=1", Some("https://shop.example/health?…")),
             ("tcp://[fd00::1]:5432", Some("[fd00::1]:5432")),
-            ("db.example:3306", Some("db.example:3306")),
+            ("db.example:5432", Some("db.example:5432")),
+            ("db.example:3306", None),
+            ("tcp://[fd00::1]:3306", None),
+            ("db.example:13306", Some("db.example:13306")),
             ("http://me:secret@shop.example/", None),
             ("https://app:a/b@shop.example/", None),
             ("https://app:12#b@shop.example/", Some("https://app:****@shop.example/")),
