@@ -20,7 +20,7 @@ use super::backoff::{HOST_KEY_PAUSE, REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
-use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text, access_fix};
+use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, SshHop, SshRoute, Text, access_fix};
 use crate::observe::transport_error;
 use crate::observe::{FeedOptions, STREAM_DEADLINE, WatcherBudget, connection_error, keepalive, watch_argv};
 use crate::session::ClusterEvent;
@@ -248,6 +248,9 @@ async fn attempt(
         Ok(connection) => Arc::new(connection),
         Err(error) => return Disconnect::Failed(error),
     };
+    if let Some(target) = watched.ssh() {
+        let _ = events.send(ClusterEvent::Route(key.clone(), route(target).await)).await;
+    }
     if connection.has_broad_sudo() {
         let _ = events.send(ClusterEvent::BroadSudo(key.clone())).await;
     }
@@ -310,6 +313,23 @@ struct Watchers<'a> {
     clock: Clock,
     budgets: watch::Receiver<WatcherBudget>,
     wakeups: broadcast::Receiver<Feed>,
+}
+
+async fn route(target: &SshTarget) -> SshRoute {
+    let mut jump_hosts = Vec::new();
+    for jump_host in target.jump_hosts().await {
+        jump_hosts.push(hop(&jump_host).await);
+    }
+    SshRoute { destination: hop(target).await, jump_hosts }
+}
+
+async fn hop(target: &SshTarget) -> SshHop {
+    let settings = target.settings().await;
+    SshHop {
+        name: Text::new(&target.host),
+        host: Text::new(settings.get("hostname").unwrap_or(&target.host)),
+        port: settings.get("port").and_then(|port| port.parse().ok()).unwrap_or(22),
+    }
 }
 
 impl Watchers<'_> {

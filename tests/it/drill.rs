@@ -9,7 +9,7 @@ use hatui_app::app::App;
 use hatui_app::session::{ClusterEvent, WantedClient};
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Text;
+use hatui_model::model::{SshHop, SshRoute, Text};
 use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_test_harness::TempFolder;
 use hatui_ui::ui::{Appearance, Symbols, Theme};
@@ -191,6 +191,34 @@ async fn no_fault_hits_the_host_of_hatui() {
 
     let mut session = begin_drill(Session::start("two-nodes").await, &["HA-NODE-2"]).await;
     assert_refused(&mut session, 'P', "hatui runs on ha-node-2").await;
+}
+
+/// A drill of two nodes, of which the second one is reached through this jump host. ssh reaches the first one at 192.0.2.1.
+async fn behind(name: &str, host: &str, port: u16) -> Session {
+    let hop = |name, host, port| SshHop { name: Text::new(name), host: Text::new(host), port };
+    let mut session = Session::start("two-nodes").await;
+    let [first, second] = [0, 1].map(|node| session.demo.nodes()[node].clone());
+    let direct = SshRoute { destination: hop("first", "192.0.2.1", 22), jump_hosts: Vec::new() };
+    session.handle(ClusterEvent::Route(first, direct));
+    let indirect = SshRoute { destination: hop("second", "192.0.2.2", 22), jump_hosts: vec![hop(name, host, port)] };
+    session.handle(ClusterEvent::Route(second, indirect));
+    begin_drill(session, &[]).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_fault_hits_a_jump_host() {
+    for (name, host) in [("ha-node-1.example", "198.51.100.1"), ("gate", "192.0.2.1")] {
+        let mut session = behind(name, host, 22).await;
+        for key in "Fkcal".chars() {
+            assert_refused(&mut session, key, "hatui connects through ha-node-1").await;
+        }
+        assert!(ask(&mut session, 'P').await.contains("Fence ha-node-2 (passive)?"));
+    }
+    assert_refused(&mut behind("shop", "10.10.0.100", 22).await, 'F', "hatui connects through web-ip").await;
+
+    for (host, port) in [("198.51.100.1", 22), ("192.0.2.1", 2222)] {
+        assert!(ask(&mut behind("bastion", host, port).await, 'F').await.contains("Fence ha-node-1 (active)?"));
+    }
 }
 
 #[tokio::test(start_paused = true)]

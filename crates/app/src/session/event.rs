@@ -19,6 +19,8 @@ pub enum ClusterEvent {
     PromptedLogin(NodeKey),
     /// The user that ssh logs in as.
     LoginUser(NodeKey, Text),
+    /// The way that ssh takes to a node.
+    Route(NodeKey, crate::model::SshRoute),
     /// sudo runs any command of `cibadmin` without a password.
     BroadSudo(NodeKey),
     /// A feed was started; its frames carry this nonce.

@@ -42,6 +42,7 @@ impl Session {
             ClusterEvent::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
             ClusterEvent::PromptedLogin(node) => feeds.observe(node, Observed::PromptedLogin, context),
             ClusterEvent::BroadSudo(node) => feeds.observe(node, Observed::BroadSudo, context),
+            ClusterEvent::Route(node, route) => feeds.observe(node, Observed::Route(route), context),
             ClusterEvent::LoginUser(node, user) => feeds.observe(node, Observed::LoginUser(user), context),
             ClusterEvent::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
             ClusterEvent::FeedBytes { feed: Feed::Drbd | Feed::Corosync, .. } if context.cluster.is_recorded() => {}

@@ -61,6 +61,7 @@ pub use reports::cluster_identity::cluster_mismatch;
 pub use reports::connection::{AccessObstacle, ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness};
 pub(crate) use reports::connection::{OUTPUT_CUT, PERMIT};
 pub use reports::facts::{Fact, FactKey, PerNodeView, per_node};
+pub use reports::route::{SshHop, SshRoute};
 pub use reports::view::{Stamped, View};
 pub use state::traffic::{TRAFFIC_STEP, Traffic};
 pub use tools::corosync::{Latencies, Latency, Link, LinkState, QuorumStatus, ReachableLink, ReachablePeers, Voter};

@@ -1,4 +1,4 @@
-//! The remark on an action that would end hatui itself.
+//! The remark on an action that would end hatui itself, or its connections.
 
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
@@ -13,6 +13,12 @@ pub(super) fn remark(plan: &ActionPlan, preview: &Preview, cluster: &Cluster) ->
     let (level, fix) = match loss {
         // A fencing is confirmed by the node's name anyway, and a guess must not refuse a run.
         OwnHostLoss::Node(_) | OwnHostLoss::NamedLikeHost(_) => (RemarkLevel::Warn, "run hatui on another machine"),
+        OwnHostLoss::JumpHost(_) => {
+            let message = format!("{loss}, so it can lose its connections before this action ends");
+            return Some(
+                Remark::new(RemarkLevel::Warn, message).help(Fix::advice("connect through another jump host")),
+            );
+        }
         OwnHostLoss::Guest(_) => (RemarkLevel::Raise, "run hatui on another machine"),
         OwnHostLoss::Volume(_) => {
             (RemarkLevel::Raise, "quit hatui, leave that folder with `cd /`, and start hatui again")

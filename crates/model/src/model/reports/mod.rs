@@ -10,6 +10,7 @@ pub(super) mod facts;
 pub mod machine;
 pub mod observation;
 pub(super) mod peer_names;
+pub(super) mod route;
 pub(crate) mod status_changes;
 pub(super) mod status_refresh;
 pub(super) mod view;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::connection::{ConnectionError, Contact, Feed};
+use super::route::SshRoute;
 use crate::model::tools::corosync::{Latencies, Link, QuorumStatus, ReachablePeers};
 use crate::model::tools::drbd::replication::{DrbdPolicies, DrbdStatus};
 use crate::model::tools::drbd::split::CopyReport;
@@ -89,6 +90,8 @@ pub enum Observed {
     PromptedLogin,
     /// The user that ssh logs in as.
     LoginUser(Text),
+    /// The way that ssh takes to it.
+    Route(SshRoute),
     /// sudo runs any command of `cibadmin` without a password.
     BroadSudo,
     /// How this node is queried for DRBD.
@@ -116,7 +119,7 @@ impl Observed {
     /// The feed that it is an update of, if any.
     pub(in crate::model) fn feed(&self) -> Option<Feed> {
         match self {
-            Self::Contact(_) | Self::PromptedLogin | Self::LoginUser(_) | Self::BroadSudo => None,
+            Self::Contact(_) | Self::PromptedLogin | Self::LoginUser(_) | Self::Route(_) | Self::BroadSudo => None,
             Self::Ended(..) | Self::Copies(..) => None,
             // These come with a beat, a status or a failure, which counts as the update.
             Self::Waiting(..) | Self::Answered(..) | Self::WithoutTriggers | Self::LastCib(_) => None,

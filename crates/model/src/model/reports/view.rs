@@ -70,6 +70,8 @@ pub struct View {
     pub prompted_login: Option<Stamp>,
     /// The user that ssh logs in as.
     pub(crate) login_user: Option<Text>,
+    /// The way that ssh takes to it.
+    pub(crate) route: Option<super::route::SshRoute>,
     /// When the query for the current Pacemaker status began, by hatui's clock.
     pub looked: Option<Stamp>,
     /// The duration of the query for the next Pacemaker status.
@@ -329,6 +331,7 @@ impl View {
             Observed::Remote => self.is_remote = true,
             Observed::PromptedLogin => self.prompted_login = Some(at),
             Observed::LoginUser(user) => self.login_user = Some(user.clone()),
+            Observed::Route(route) => self.route = Some(route.clone()),
             Observed::DrbdLost => self.drbd = None,
             Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);
