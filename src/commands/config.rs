@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 use std::sync::Arc;
 
+use super::context::hide_sourced_values;
 use super::from_files::RecordedState;
 use super::output::terminal_width;
 use super::send;
@@ -47,7 +48,8 @@ async fn from_session(
 /// The status only adds the results of rules, so a file is also listed without it, and without Pacemaker's tools.
 async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, UserError> {
     let recorded = RecordedState::read(context)?;
-    if let Ok(past) = recorded.open(args.query.wait.given()).await {
+    if let Ok(mut past) = recorded.open(args.query.wait.given()).await {
+        hide_sourced_values(&mut past.session);
         let mut session = HeadlessSession::start_with(
             past.session,
             vec![past.node],
@@ -61,7 +63,8 @@ async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, Us
     let history = &recorded.history;
     let state = history.states.get(recorded.position);
     let text = state.map(|state| history.document(state, &CibVersions::default()));
-    let past = PastCluster::without_state(history)?.session;
+    let mut past = PastCluster::without_state(history)?.session;
+    hide_sourced_values(&mut past);
     let listing = read_cib(text.unwrap_or_default().as_bytes())
         .map(|document| match state.and_then(|state| state.at) {
             Some(at) => document.read_at(at),

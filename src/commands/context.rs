@@ -173,7 +173,8 @@ impl Context {
 
     /// What the client of a cluster asks. `cluster`: its name in `clusters.toml`. `command`: what follows `--`.
     pub(super) fn client_choice(&self, cluster: Option<&str>, command: &[String]) -> Result<ClientChoice, UserError> {
-        const FIX: &str = "write a URL such as http://192.0.2.10/, or HOST:PORT";
+        const FIX: &str =
+            "write a URL such as http://192.0.2.10/, or HOST:PORT; for a login, use `client-command` in clusters.toml";
         let of_command = |words: &[String]| {
             let (program, arguments) = words.split_first()?;
             let path = if program.contains('/') { start_folder::resolve(program) } else { program.into() };
@@ -228,7 +229,8 @@ impl Context {
             return self.cluster_in(&self.config()?).await;
         }
         let recorded = RecordedState::read(self)?;
-        let PastCluster { session, node, clock } = recorded.open(limit).await?;
+        let PastCluster { mut session, node, clock } = recorded.open(limit).await?;
+        hide_sourced_values(&mut session);
         let selection = Selection { title: None, nodes: vec![node], read_only: true, ssh: None, host: None };
         Ok(SelectedCluster { session, selection, clock, demo: None, recorded: Some(recorded) })
     }
@@ -243,6 +245,7 @@ impl Context {
         selection.ssh.iter().for_each(|ssh| ssh.set_borrowing(self.borrowing));
         let entry = selection.title.as_ref().and_then(|name| config.clusters.get_key_value(name));
         let mut selected = SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None);
+        hide_sourced_values(&mut selected.session);
         if let Some((name, cluster)) = entry {
             if cluster.ask_databases == Some(false) {
                 selected.session.stop_asking_databases();
@@ -405,6 +408,13 @@ impl Context {
                 "make its parent writable, or set XDG_STATE_HOME: hatui records there what to undo after a crash",
             )
         })
+    }
+}
+
+/// Keeps a session from showing what earlier edits have taken from `env:` or `prompt:`.
+pub(super) fn hide_sourced_values(session: &mut Session) {
+    if let Some(folder) = state_folder() {
+        session.hide_pairs(StateDir::hidden_pairs_in(&folder));
     }
 }
 

@@ -87,6 +87,8 @@ mod tests {
     use crate::cli::Options;
     use crate::commands::Context;
     use crate::commands::context::SelectedCluster;
+    use crate::pages::config_listing::ConfigListing;
+    use crate::report::config::config_lines;
     use crate::report::{plain, plan_lines};
     use crate::runtime::state::StateDir;
     use crate::session::{ClusterKind, Session};
@@ -95,8 +97,9 @@ mod tests {
 
     /// A new session that stores its changes, with the preview of a line.
     async fn previewed(cluster: &SelectedCluster, folder: &Path, line: &str) -> HeadlessSession {
-        let session =
+        let mut session =
             Session::new(ClusterKind::Real, None, &cluster.demo.as_ref().unwrap().nodes(), cluster.clock.now());
+        session.hide_pairs(StateDir::hidden_pairs_in(folder));
         let state = StateDir::within(folder, "night", "desk").unwrap();
         let mut session = HeadlessSession::start(session, cluster.selection.nodes.clone(), cluster.clock, state);
         session.gather(Duration::from_secs(10)).await;
@@ -139,7 +142,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn value_from_the_environment_is_stored_by_no_change_whatever_its_name() {
+    async fn value_from_the_environment_is_neither_stored_nor_shown_whatever_its_name() {
         // Cargo sets this variable for a test. The value is a plain word, which the gate for all output does not hide.
         let (source, value) = ("env:CARGO_PKG_LICENSE", env!("CARGO_PKG_LICENSE"));
         let folder = TempFolder::new("sourced");
@@ -155,8 +158,12 @@ mod tests {
             let plan = stage(&session).plan().unwrap_or_else(|| panic!("{line}: {preview}"));
             if line == set || line == undo {
                 assert!(plan.steps.iter().any(|step| step.argv.payload().contains(value)), "{line}");
-                assert!(!preview.contains(value), "{preview}");
             }
+            assert!(!preview.contains(value), "{line}: {preview}");
+            let live = session.inner.live();
+            let listing = ConfigListing::new(live.whole_cib().unwrap().clone(), live, session.inner.now());
+            let config = plain(config_lines(&listing, &[], 200), false);
+            assert!(!config.contains(value) && config.contains("10.10.0.100"), "before {line}: {config}");
             carry_out(session, device).await;
             for file in std::fs::read_dir(&*folder).unwrap() {
                 let stored = std::fs::read_to_string(file.unwrap().path()).unwrap_or_default();

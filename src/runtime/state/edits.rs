@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 use std::io;
+use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +13,7 @@ use super::lines::EDITS;
 use super::{PendingWrite, StateDir};
 use crate::edit::action_record::ActionRecord;
 use crate::edit::prepare::{EditRecord, PatchResult, StoredChanges};
+use crate::model::tools::cib::HiddenPairs;
 use crate::session::ClusterEvent;
 use crate::wire::Argv;
 
@@ -36,8 +38,16 @@ impl StateDir {
 
     /// The ids of the pairs that an edit of any cluster has filled from `env:` or `prompt:`.
     pub(crate) fn hidden_pairs(&self) -> BTreeSet<String> {
-        let edits: Vec<EditRecord> = self.directory.as_deref().map_or_default(|directory| EDITS.read(directory));
-        edits.into_iter().flat_map(|record| record.hidden_pairs).collect()
+        self.directory.as_deref().map_or_default(Self::hidden_pairs_in).all_ids()
+    }
+
+    /// The same by their clusters, for a command that creates no state directory.
+    pub(crate) fn hidden_pairs_in(directory: &Path) -> HiddenPairs {
+        let mut pairs = HiddenPairs::default();
+        for record in EDITS.read::<EditRecord>(directory) {
+            pairs.extend(&record.hidden());
+        }
+        pairs
     }
 
     pub(in crate::runtime) fn record_action(&self, action: ActionRecord) -> PendingWrite {

@@ -13,7 +13,10 @@ use crate::spelling::no_such;
 use crate::wire::Stamp;
 
 pub struct ConfigListing {
+    /// With the values hidden that must not be shown.
     pub document: Arc<CibDocument>,
+    /// The document that it was made of.
+    pub(crate) source: Arc<CibDocument>,
     pub entries: Vec<ConfigEntry>,
     pub denied: Option<DeniedSections>,
     needs: Vec<ResourceNeed>,
@@ -28,7 +31,8 @@ pub struct DeniedSections {
 }
 
 impl ConfigListing {
-    pub fn new(document: Arc<CibDocument>, cluster: &Cluster, at: Stamp) -> Self {
+    pub fn new(source: Arc<CibDocument>, cluster: &Cluster, at: Stamp) -> Self {
+        let document = cluster.hidden_pairs().shown(&source);
         let top = document.configuration();
         let scope = RuleScope::new(top, cluster.state().status.as_deref(), (!cluster.is_recorded()).then_some(at));
         let denied = match cluster.cib() {
@@ -37,7 +41,7 @@ impl ConfigListing {
             }
             _ => None,
         };
-        Self { entries: entries(top, &scope), needs: resource_needs(top), denied, at, document }
+        Self { entries: entries(top, &scope), needs: resource_needs(top), denied, at, document, source }
     }
 
     pub(crate) fn entry(&self, key: &EntryKey) -> Option<&ConfigEntry> {

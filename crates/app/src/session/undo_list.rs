@@ -139,7 +139,7 @@ impl ChangeSources<'_> {
             None => return UndoWay::No(Text::new("configuration not read yet")),
         };
         match position {
-            Some(position) => match edit.undo_obstacle(cib) {
+            Some(position) => match edit.undo_obstacle(cib, self.situation.cluster.hidden_pairs()) {
                 Some(reason) => UndoWay::No(reason.text.into()),
                 None => UndoWay::Command(format!("undo {}", position + 1).into()),
             },

@@ -110,7 +110,7 @@ impl PreparedEdit {
         Ok(Self {
             version,
             record,
-            differences: differences(old.configuration(), new.configuration()),
+            differences: differences_hiding(old, new, &cluster.hidden_pairs().ids_in(old)),
             validations: BTreeMap::new(),
             overwritten: changes.iter().filter_map(|change| OverwrittenElement::of(*change)).collect(),
             chains: chains(new.configuration(), cluster),
@@ -133,6 +133,21 @@ impl PreparedEdit {
     pub fn title(&self) -> &str {
         &self.record.title
     }
+}
+
+/// The differences as they may be shown: without the values of the pairs with these ids.
+pub(super) fn differences_hiding(
+    old: &CibDocument,
+    new: &CibDocument,
+    ids: &BTreeSet<String>,
+) -> Vec<ConfigDifference> {
+    if ids.is_empty() {
+        return differences(old.configuration(), new.configuration());
+    }
+    let (mut old, mut new) = (old.clone(), new.clone());
+    old.hide_pairs(ids);
+    new.hide_pairs(ids);
+    differences(old.configuration(), new.configuration())
 }
 
 fn patch_between(old: &CibDocument, new: &CibDocument, version: CibVersion) -> Result<ConfigChange, Unprepared> {

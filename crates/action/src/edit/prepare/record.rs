@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::edit::action_record::RecordedCluster;
 use crate::model::CibVersion;
-use crate::model::tools::cib::{CibDocument, CibEdit};
+use crate::model::tools::cib::{CibDocument, CibEdit, HiddenPairs};
 use crate::wire::{Exit, Stamp};
 
 /// The exit code of `cibadmin --patch` if the epoch has risen.
@@ -32,7 +32,7 @@ pub struct EditRecord {
     pub(super) epoch: Option<RecordedEpoch>,
     /// The ids of the pairs that this or an earlier change has filled from `env:` or `prompt:`, and whose names show no secret.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub hidden_pairs: BTreeSet<String>,
+    pub(super) hidden_pairs: BTreeSet<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,6 +111,12 @@ impl EditRecord {
         let ids: BTreeSet<_> = of_cluster.flat_map(|record| record.hidden_pairs).collect();
         self.edit.hide_pairs(&self.hidden_pairs, &ids);
         self.hidden_pairs.extend(ids);
+    }
+
+    pub fn hidden(&self) -> HiddenPairs {
+        let mut pairs = HiddenPairs::default();
+        pairs.add(&self.cluster, &self.hidden_pairs);
+        pairs
     }
 
     pub(crate) fn confirmed_at(&self, now: Stamp) -> Self {

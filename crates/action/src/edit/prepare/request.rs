@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use std::collections::BTreeSet;
 
-use super::prepared::PreparedEdit;
+use super::prepared::{PreparedEdit, differences_hiding};
 use super::record::EditRecord;
 use super::records::{EditRecords, StoredChanges};
 use super::restore::{RestoreRequest, RestoreScope, listing_of_other_cluster, restored};
@@ -16,7 +16,6 @@ use crate::edit::apply::{
 use crate::edit::validation::Validation;
 use crate::model::tools::chain::HostFacts;
 use crate::model::tools::cib::CibDocument;
-use crate::model::tools::listing::differences;
 use crate::model::tools::pacemaker::agents::AgentQuestion;
 use crate::model::{Cluster, Fix, Text, fix, shell};
 use crate::situation::remark::{Remark, RemarkLevel};
@@ -225,7 +224,7 @@ fn with_passed_lines(mut unprepared: Unprepared, commands: &[EditCommand]) -> Un
         && let Some(reason) = reasons.first_mut()
     {
         for edit in commands.iter().flat_map(|command| &command.edits) {
-            if let ConfigEdit::PassOver { text, .. } = edit {
+            if let ConfigEdit::PassOver { text, .. } | ConfigEdit::SkipMaintenance { text } = edit {
                 reason.text.extend(["; ", text]);
             }
         }
@@ -293,10 +292,10 @@ fn prepare_edited(
     // The checks above need such values. What is shown, stored or passed as an argument must lack them.
     let hidden = unrecognised_secrets(commands, &edited.document);
     if !hidden.is_empty() {
-        let mut old = cib.clone();
-        old.hide_pairs(&hidden);
-        edited.document.hide_pairs(&hidden);
-        prepared.differences = differences(old.configuration(), edited.document.configuration());
+        let mut all = cluster.hidden_pairs().ids_in(cib);
+        all.extend(hidden.iter().cloned());
+        prepared.differences = differences_hiding(cib, &edited.document, &all);
+        edited.document.hide_pairs(&all);
         prepared.record.hide_pairs(hidden);
     }
     prepared.notes.extend(edited.notes);

@@ -1,15 +1,14 @@
 //! The undo of a change: its inverse, applied to the present configuration.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::prepared::PreparedEdit;
+use super::prepared::{PreparedEdit, differences_hiding};
 use super::record::{EditRecord, RecordedEpoch};
 use super::records::EditRecords;
 use super::request::{EditNeed, Unprepared};
 use crate::edit::action_record::RecordedUndo;
 use crate::edit::apply::{SecretSource, UnreadSecret, dangling_entries, is_constraint};
-use crate::model::tools::cib::{CibDocument, CibEdit, CibElement, EditConflict, MissingSecret};
-use crate::model::tools::listing::differences;
+use crate::model::tools::cib::{CibDocument, CibEdit, CibElement, EditConflict, HiddenPairs, MissingSecret};
 use crate::model::units::joined;
 use crate::model::{Cluster, Fix, Text, fix, own, shell};
 use crate::situation::remark::{Remark, RemarkLevel};
@@ -40,6 +39,8 @@ pub struct SelectedUndo {
     older: Option<Text>,
     /// The actions since the change, which the user may have meant.
     passed_over: Option<String>,
+    /// The ids of the pairs whose values no refusal may show.
+    hidden_pairs: BTreeSet<String>,
 }
 
 impl UndoRequest {
@@ -66,6 +67,7 @@ impl UndoRequest {
             request: self.clone(),
             older: changes.next().map(|older| Text::new(&older.title)),
             passed_over: actions_since(record.at, records, cluster),
+            hidden_pairs: cluster.hidden_pairs().ids_in(cib),
             ..SelectedUndo::of(record)
         })
     }
@@ -84,8 +86,9 @@ fn actions_since(at: u64, records: &EditRecords, cluster: &Cluster) -> Option<St
 
 impl EditRecord {
     /// Why it cannot be undone in this configuration; `None`: only its preview can still refuse that.
-    pub fn undo_obstacle(&self, cib: &CibDocument) -> Option<Remark> {
-        SelectedUndo::of(self).restored(cib).err()?.into_iter().next()
+    pub fn undo_obstacle(&self, cib: &CibDocument, hidden: &HiddenPairs) -> Option<Remark> {
+        let undo = SelectedUndo { hidden_pairs: hidden.ids_in(cib), ..SelectedUndo::of(self) };
+        undo.restored(cib).err()?.into_iter().next()
     }
 }
 
@@ -99,6 +102,7 @@ impl SelectedUndo {
             inverse: record.edit.inverted(),
             older: None,
             passed_over: None,
+            hidden_pairs: record.hidden_pairs.clone(),
         }
     }
 
@@ -144,7 +148,7 @@ impl SelectedUndo {
 
     fn refusal(&self, conflicts: &[EditConflict], cib: &CibDocument) -> Vec<Remark> {
         let expected = self.inverse.expectation(cib);
-        let since = differences(expected.configuration(), cib.configuration());
+        let since = differences_hiding(&expected, cib, &self.hidden_pairs);
         let mut lines: Vec<_> = since.iter().filter(|line| line.depth == 0).map(ToString::to_string).collect();
         if lines.is_empty() {
             lines.push(joined(conflicts, ", "));

@@ -206,7 +206,7 @@ impl App {
         let Some(document) = self.listed_document() else { return };
         let is_current = self.config.listing.as_ref().is_some_and(|listing| {
             let is_same =
-                Arc::ptr_eq(&listing.document, &document) && self.session.now().since(listing.at) < RULE_INTERVAL;
+                Arc::ptr_eq(&listing.source, &document) && self.session.now().since(listing.at) < RULE_INTERVAL;
             is_same || self.paused_since().is_some()
         });
         if !is_current {

@@ -12,7 +12,7 @@ use crate::action::review::places::PlaceComparison;
 use crate::action::{Danger, Execution, ExecutionOrder, Outcome, catalog};
 use crate::forecast::preview::Preview;
 use crate::forecast::settle::ForecastInputs;
-use crate::model::{Placement, Text};
+use crate::model::{Placement, Text, WatchCondition};
 use crate::session::context::{SessionContext, SessionNews};
 use crate::session::effect::NodeJob;
 use crate::session::forecast::ForecastRun;
@@ -202,6 +202,10 @@ impl Actions {
     /// Turns an ended execution into a verdict, or into a new preview if the state had changed before the first command.
     fn finish_if_ended(&mut self, context: &mut SessionContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
+        // The cluster shows the new values before the verdict.
+        if let Some(record) = execution.edit_record() {
+            context.cluster.observe_condition(WatchCondition::HiddenPairs(record.hidden()));
+        }
         let Some(mut verdict) = execution.verdict().cloned() else { return };
         self.edits.finish(execution);
         let (own_notes, must_not_repeat) =

@@ -7,6 +7,8 @@ use crate::action::Outcome;
 use crate::action::plan::ActionPlan;
 use crate::edit::action_record::{ActionRecord, RecordedCluster};
 use crate::edit::prepare::{EditRequest, StoredChanges};
+use crate::model::WatchCondition;
+use crate::model::tools::cib::HiddenPairs;
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;
@@ -80,11 +82,19 @@ impl Session {
                 // The audit log already has the first commands of a running action.
                 let current = self.context.plan_id(actions.plan_number);
                 stored.actions.retain(|action| action.plan != current);
+                for record in &stored.edits {
+                    self.context.cluster.observe_condition(WatchCondition::HiddenPairs(record.hidden()));
+                }
                 actions.edits.records.add_stored(stored);
                 StoreReading::Complete
             }
             Err(why) => StoreReading::Failed(why),
         };
+    }
+
+    /// Hides the values that earlier sessions have taken from `env:` or `prompt:`.
+    pub fn hide_pairs(&mut self, pairs: HiddenPairs) {
+        self.context.cluster.observe_condition(WatchCondition::HiddenPairs(pairs));
     }
 
     /// Keeps the rows up to date while they are shown.

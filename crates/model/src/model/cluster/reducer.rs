@@ -124,6 +124,7 @@ pub struct Cluster {
     agents: Agents,
     has_terminal: bool,
     own_host: OwnHost,
+    hidden_pairs: crate::model::tools::cib::HiddenPairs,
     databases: Databases,
     tables: ClusterTables,
     failure_details: FailureDetails,

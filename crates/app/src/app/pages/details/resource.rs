@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
-use crate::model::tools::cib::CibReading;
+use crate::model::tools::cib::{CibReading, HiddenPairs};
 use crate::model::tools::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::units::joined;
 use crate::model::{FactKey, Item, LeftoverKind, Location, PacemakerStatus, Primitive, ResourceId};
@@ -30,7 +30,7 @@ pub(super) fn write(context: &PageContext<'_>, path: &ResourcePath, cib: &CibRea
         page.field("part of", Line::plain(joined(&parents, ", ")));
     }
     members(context, branch, &primitives, page);
-    parameters(&ids, cib, page);
+    parameters(&ids, cib, context.cluster.hidden_pairs(), page);
     findings_about(context, |subject| ids.iter().any(|id| context.cluster.concerns(subject, id)), page);
     failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), page);
     constraints(context, status, &ids.iter().copied().chain(parents).collect(), page);
@@ -143,10 +143,10 @@ fn members(context: &PageContext<'_>, branch: Branch<'_>, primitives: &[&Primiti
 }
 
 /// The parameters of the agents: IP address, device, directory.
-fn parameters(ids: &BTreeSet<&ResourceId>, cib: &CibReading, page: &mut PageBuilder) {
+fn parameters(ids: &BTreeSet<&ResourceId>, cib: &CibReading, hidden: &HiddenPairs, page: &mut PageBuilder) {
     let document = match cib.whole() {
         None => return,
-        Some(Ok(document)) => document,
+        Some(Ok(document)) => hidden.shown(document),
         Some(Err(why)) => {
             page.heading("Parameters:");
             return page.item(2, Line::of(Tone::Warn, format!("unknown: {why}")));

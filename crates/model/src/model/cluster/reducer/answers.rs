@@ -6,11 +6,16 @@ use super::{
     Agents, Audience, CibStore, Cluster, ClusterTables, Databases, FailureDetails, Forecasts, OwnHost, StoredReport,
 };
 use crate::model::cluster::open_incident::PastIncidents;
+use crate::model::tools::cib::HiddenPairs;
 use crate::model::values::ids::NodeName;
 
 impl Cluster {
     pub fn audience(&self) -> Audience {
         self.audience
+    }
+
+    pub fn hidden_pairs(&self) -> &HiddenPairs {
+        &self.hidden_pairs
     }
 
     pub fn is_out_of_time(&self) -> bool {

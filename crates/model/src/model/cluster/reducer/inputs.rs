@@ -17,7 +17,7 @@ use crate::model::cluster::readiness::{Configuration, Failovers, FencePair, Unus
 use crate::model::cluster::tables::ClusterTables;
 use crate::model::reports::connection::Contact;
 use crate::model::reports::view::View;
-use crate::model::tools::cib::{CibReading, CibStore};
+use crate::model::tools::cib::{CibReading, CibStore, HiddenPairs};
 use crate::model::tools::copies::answers::DatabaseAnswers;
 use crate::model::tools::outage::stored::{ForecastQuestion, Forecasts, StoredReport};
 use crate::model::tools::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion};
@@ -92,6 +92,8 @@ pub enum WatchCondition {
     UtcOffset(i32),
     Reader(FixReader),
     OwnHost(OwnHost),
+    /// These values are never shown from now on.
+    HiddenPairs(HiddenPairs),
     /// The data is one CIB of the past.
     Recorded,
     /// These findings do not count for the verdict.
@@ -196,6 +198,7 @@ impl Cluster {
                 }
             }
             WatchCondition::OwnHost(host) => self.own_host = host,
+            WatchCondition::HiddenPairs(pairs) => self.hidden_pairs.extend(&pairs),
             WatchCondition::Recorded => self.is_recorded = true,
             WatchCondition::Ignored(patterns) => self.ignored.extend(patterns),
             WatchCondition::AsksDatabases(are_asked) => self.databases.are_asked = are_asked,

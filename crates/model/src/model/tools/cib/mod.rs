@@ -46,6 +46,7 @@ pub use edit::MissingSecret;
 pub use edit::{CibBranch, CibEntries, CibRevision};
 pub use edit::{CibEdit, EditConflict};
 pub use node_attributes::NodeAttributes;
+pub use private::HiddenPairs;
 pub(crate) use reading::CibStore;
 pub use reading::{CibFailure, CibReading};
 pub(crate) use resolver::Resolution;

@@ -1,12 +1,56 @@
 //! The parameters that are secret although their names do not show it: by the metadata of their agent, or by their source.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use super::{CibDocument, CibElement, SetKind};
 use crate::model::tools::pacemaker::agents::Agents;
 
 /// The secrets of these providers, and of the fence agents, are known by their names. A test compares that with their metadata.
 const KNOWN_PROVIDERS: [&str; 3] = ["heartbeat", "linbit", "pacemaker"];
+
+/// The pairs that hatui has filled from `env:` or `prompt:`. The cluster returns their values as plain text.
+///
+/// They are hidden only in what is shown, because the checks need a value such as the address of a fence device.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct HiddenPairs {
+    /// By the option `cluster-name`.
+    ids: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl HiddenPairs {
+    pub fn add(&mut self, cluster: &str, ids: &BTreeSet<String>) {
+        if !ids.is_empty() {
+            self.ids.entry(cluster.to_owned()).or_default().extend(ids.iter().cloned());
+        }
+    }
+
+    pub fn extend(&mut self, other: &Self) {
+        for (cluster, ids) in &other.ids {
+            self.add(cluster, ids);
+        }
+    }
+
+    /// Those of all clusters.
+    pub fn all_ids(&self) -> BTreeSet<String> {
+        self.ids.values().flatten().cloned().collect()
+    }
+
+    /// Those of the cluster that a document belongs to.
+    pub fn ids_in(&self, document: &CibDocument) -> BTreeSet<String> {
+        self.ids.get(document.root().option("cluster-name").unwrap_or_default()).cloned().unwrap_or_default()
+    }
+
+    /// The document as it may be shown.
+    pub fn shown(&self, document: &Arc<CibDocument>) -> Arc<CibDocument> {
+        let mut shown = Arc::clone(document);
+        let ids = self.ids_in(document);
+        if !ids.is_empty() {
+            Arc::make_mut(&mut shown).hide_pairs(&ids);
+        }
+        shown
+    }
+}
 
 impl CibDocument {
     /// The agents whose metadata is needed to know all secrets.
