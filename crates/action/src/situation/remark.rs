@@ -105,7 +105,7 @@ pub enum Consequence {
     WrongPlug(Text),
     /// A service is interrupted by commands that were written to run in maintenance.
     NoMaintenance,
-    /// The cluster is told that this node is off, while a drill can power it on.
+    /// This node is confirmed as off, while a drill can power it on.
     PowerOn(NodeName),
 }
 

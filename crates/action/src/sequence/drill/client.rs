@@ -28,7 +28,7 @@ const BLOCKED_BY_MYSQL: &str = "MariaDB and MySQL block this host after 100 conn
 /// The first release of OpenSSH with `PerSourcePenalties`, which is on by default.
 const PENALISING_OPENSSH: [u32; 2] = [9, 8];
 
-/// Why a server that begins a connection with these bytes must get no further one; `None`: it is not known to block a host.
+/// Why a server that begins a connection with these bytes must get no further one; `None`: it is harmless, or unknown.
 pub fn blocking_server(greeting: &[u8]) -> Option<&'static str> {
     // A short packet with the number 0: the handshake of protocol 10, or the error for a host that may not connect.
     if let [_, 0, 0, 0, 10 | 0xff, ..] = greeting {

@@ -59,7 +59,7 @@ pub(super) fn disable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     }
     if !disabled.is_empty() {
         let message = format!(
-            "the cluster will not start at boot on {}, because that could undo newer changes on {}",
+            "the cluster would no longer start at boot on {}, because that could undo newer changes on {}",
             names(disabled),
             list(&lineup.absent)
         );
