@@ -20,7 +20,7 @@ const HARMLESS_PORTS: [(&[&str], u16); 4] = [
     (&["redis", "valkey"], 6379),
 ];
 
-/// The usual port of MariaDB and MySQL. [`blocking_server`] finds them on any other one.
+/// The usual port of MariaDB. [`blocking_server`] finds it on any other one.
 const MYSQL_PORT: u16 = 3306;
 
 const BLOCKED_BY_MYSQL: &str = "MariaDB and MySQL block this host after 100 connections without a login";
