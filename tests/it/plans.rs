@@ -283,6 +283,27 @@ fn split_brain_fix_leads_to_the_comparison() {
 }
 
 #[test]
+fn cleanup_names_what_may_stop_only_after_an_unproven_stop() {
+    let dangers = |situation: &str, command: &str| {
+        let world = World::named(situation);
+        let intent = parse(command, world.situation()).expect("an action");
+        let remarks = plan(&intent, world.situation()).expect("a plan").remarks;
+        remarks.into_iter().map(|remark| remark.text).filter(|text| text.contains("may still run")).collect::<Vec<_>>()
+    };
+    let migrated = "a resource has migrated to a node where its agent cannot look";
+    for command in ["resource cleanup web-ip", "resource cleanup", "resource cleanup ha-node-2", "resource refresh web"]
+    {
+        assert_eq!(
+            dangers(migrated, command),
+            ["web-ip may still run on ha-node-2: if the probe finds it, the cluster can stop web, on ha-node-1 too"],
+            "{command}"
+        );
+    }
+    assert!(dangers(migrated, "resource refresh web-fs").is_empty());
+    assert!(dangers("a start on a node without the program", "resource cleanup web-ip").is_empty());
+}
+
+#[test]
 fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
     let world = World::named("plans: a resource failed at its threshold");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");

@@ -36,6 +36,11 @@ fn timeouts(cib: CibElement<'_>) -> ConfiguredTimes {
     for primitive in cib.all("primitive") {
         let with_id = |text: &str| Some((ResourceId::new(primitive.id()), time(text)?));
         timeouts.failures.extend(primitive.meta("failure-timeout").and_then(with_id));
+        for operation in primitive.operations() {
+            if operation.get("role") == "Stopped" {
+                timeouts.stopped_monitors.extend(with_id(operation.get("interval")));
+            }
+        }
         if primitive.is_fence_device() {
             timeouts.fencings.extend(with_id(primitive.parameter(parameter).unwrap_or(of_cluster)));
         }

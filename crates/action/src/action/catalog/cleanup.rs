@@ -8,6 +8,7 @@ use super::{
     ActionPlan, ActionStep, Expect, Guard, Intent, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     ResourceId, Situation, Undo,
 };
+use crate::model::cluster::unproven_stops::UnprovenStop;
 use crate::model::{Fix, Item, Primitive};
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
@@ -17,11 +18,20 @@ use crate::situation::operands::{ActionTarget, list};
 /// The time in which the DC notices a deleted history. `crm_resource` can end before that.
 const DELETION_TIME: Duration = Duration::from_secs(1);
 
+/// The top-level resources that can stop or restart because of the probes after the action. The scheduler's preview lacks them.
+pub(in crate::action) fn disturbed_by_probes<'a>(intent: &Intent, situation: Situation<'a>) -> Vec<&'a Item> {
+    let mut disturbed = followers_of_probes(intent, situation);
+    for stop in unproven_stops(intent, situation) {
+        disturbed.extend(service_with_followers(&stop, situation));
+    }
+    disturbed
+}
+
 /// The running top-level resources that are ordered after one whose history the action deletes.
 ///
 /// Until its probes have ended, the scheduler takes that one for stopped. It plans its start, and with that the restart of these.
 /// Usually the probes come first, and end that transition.
-pub(in crate::action) fn followers_of_probes<'a>(intent: &Intent, situation: Situation<'a>) -> Vec<&'a Item> {
+fn followers_of_probes<'a>(intent: &Intent, situation: Situation<'a>) -> Vec<&'a Item> {
     let Some(status) = situation.status() else { return Vec::new() };
     let loses_history = |part: &Primitive, node: &NodeName| match intent {
         Intent::Refresh(target) => is_failure_of(target, &part.id, node, situation),
@@ -33,10 +43,16 @@ pub(in crate::action) fn followers_of_probes<'a>(intent: &Intent, situation: Sit
         }
         _ => false,
     };
-    let is_probed = |root: &&Item| root.primitives().any(|part| part.on.iter().any(|node| loses_history(part, node)));
-    let mut firsts: BTreeSet<_> = status.resources.iter().filter(is_probed).flat_map(contained_ids).collect();
+    followers_of(|root| root.primitives().any(|part| part.on.iter().any(|node| loses_history(part, node))), situation)
+}
 
-    let mut others: Vec<&Item> = status.resources.iter().filter(|root| !is_probed(root)).collect();
+/// The running top-level resources that are ordered after the first ones, directly or through others.
+fn followers_of<'a>(is_first: impl Fn(&Item) -> bool, situation: Situation<'a>) -> Vec<&'a Item> {
+    let Some(status) = situation.status() else { return Vec::new() };
+    let mut firsts: BTreeSet<_> =
+        status.resources.iter().filter(|root| is_first(root)).flat_map(contained_ids).collect();
+
+    let mut others: Vec<&Item> = status.resources.iter().filter(|root| !is_first(root)).collect();
     others.retain(|root| root.primitives().any(|part| !part.on.is_empty()));
     let mut followers = Vec::new();
     loop {
@@ -51,8 +67,46 @@ pub(in crate::action) fn followers_of_probes<'a>(intent: &Intent, situation: Sit
     }
 }
 
-fn warn_of_followers(draft: &mut PlanDraft<'_>) {
-    let followers: Vec<_> = followers_of_probes(&draft.intent, draft.situation).into_iter().map(Item::id).collect();
+/// The resources that the action probes on a node where they may still run.
+fn unproven_stops<'a>(intent: &Intent, situation: Situation<'a>) -> Vec<UnprovenStop<'a>> {
+    let targets = match intent {
+        Intent::Cleanup(targets) => targets.as_slice(),
+        Intent::Refresh(target) => core::slice::from_ref(target),
+        _ => return Vec::new(),
+    };
+    let mut stops = situation.cluster.unproven_stops();
+    stops.retain(|UnprovenStop { failure, .. }| {
+        targets.iter().any(|target| is_failure_of(target, &failure.resource, &failure.node, situation))
+    });
+    stops
+}
+
+/// What the cluster stops if it finds the resource active twice: its service, and all that is ordered after it.
+fn service_with_followers<'a>(stop: &UnprovenStop<'_>, situation: Situation<'a>) -> Vec<&'a Item> {
+    let is_own = |root: &Item| root.primitives().any(|part| stop.failure.is_of(&part.id));
+    let roots = situation.status().into_iter().flat_map(|status| &status.resources);
+    let mut services: Vec<&Item> = roots.filter(|root| is_own(root)).collect();
+    services.extend(followers_of(is_own, situation));
+    services
+}
+
+fn warn_of_probes(draft: &mut PlanDraft<'_>) {
+    let situation = draft.situation;
+    for stop in unproven_stops(&draft.intent, situation) {
+        let (id, node) = (&stop.failure.resource, &stop.failure.node);
+        let outcome = match stop.also_on {
+            Some(other) => {
+                let services: Vec<_> = service_with_followers(&stop, situation).into_iter().map(Item::id).collect();
+                format!("the cluster can stop {}, on {other} too", list(&services))
+            }
+            None => "the cluster can stop it".to_owned(),
+        };
+        let danger = format!("{id} may still run on {node}: if the probe finds it, {outcome}");
+        let first =
+            format!("first look for {id} on {node}, and stop it by hand; a probe that cannot look only hides it");
+        draft.remark(RemarkLevel::Raise, danger, Fix::advice(first));
+    }
+    let followers: Vec<_> = followers_of_probes(&draft.intent, situation).into_iter().map(Item::id).collect();
     if !followers.is_empty() {
         draft.warn(format!("can restart during the probes, because of an order constraint: {}", list(&followers)));
     }
@@ -131,7 +185,7 @@ pub(super) fn cleanup(mut draft: PlanDraft<'_>, targets: &[ActionTarget]) -> Res
         draft.expected.push(expect);
     }
     draft.warn("a cleanup does not fix the cause, so the failure may return");
-    warn_of_followers(&mut draft);
+    warn_of_probes(&mut draft);
     items.push(PreviewStep::Plan(Vec::new()));
     draft.wait("until no failures are left", until, "the cluster keeps trying");
     draft.request = PreviewRequest::Copy(items);
@@ -200,7 +254,7 @@ pub(super) fn refresh(mut draft: PlanDraft<'_>, target: &ActionTarget) -> Result
     if let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut()) {
         wait.at_least = DELETION_TIME;
     }
-    warn_of_followers(&mut draft);
+    warn_of_probes(&mut draft);
     draft.expected.push(expect);
     let mut items = failures_to_remove(situation, target);
     items.extend(stopped_by_monitor(situation, target));

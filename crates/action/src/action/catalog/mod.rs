@@ -14,7 +14,7 @@ mod returns;
 mod running;
 mod stack;
 
-pub(super) use cleanup::followers_of_probes;
+pub(super) use cleanup::disturbed_by_probes;
 use stack::AFTERWARDS;
 pub(super) use stack::{cancel_result, closing_notes, shortfalls};
 

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::catalog::followers_of_probes;
+use super::super::catalog::disturbed_by_probes;
 use super::super::intent::Intent;
 use super::super::plan::{ActionPlan, StepNode};
 use super::verifier::describe_failure;
@@ -49,7 +49,7 @@ impl Surprises {
         let Some((forecast, status)) = plan.forecast.as_ref().zip(situation.status()) else {
             return Self { spared_nodes: started_nodes(plan, situation), last_fencings, ..Self::default() };
         };
-        let followers = followers_of_probes(&plan.intent, situation).into_iter().flat_map(Item::primitives);
+        let followers = disturbed_by_probes(&plan.intent, situation).into_iter().flat_map(Item::primitives);
         let mut may_restart: BTreeSet<_> = followers.map(|part| part.id.clone()).collect();
         let changes = preview.changes().iter().chain(preview.later_changes()).chain(forecast.deferred_changes());
         let mut changed: BTreeSet<_> = changes.map(|change| change.resource.clone()).collect();

@@ -30,4 +30,5 @@ pub(crate) mod resource_index;
 pub mod returns;
 pub mod tables;
 mod tool_values;
+pub mod unproven_stops;
 pub mod votes;

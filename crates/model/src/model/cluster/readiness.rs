@@ -80,6 +80,8 @@ pub(crate) struct ConfiguredTimes {
     pub(crate) fencings: BTreeMap<ResourceId, Duration>,
     /// `stonith-watchdog-timeout`. For a negative one, Pacemaker computes the value.
     pub(crate) watchdog: Option<Duration>,
+    /// The intervals of the monitors with `role=Stopped`, which run where their resource does not.
+    pub(crate) stopped_monitors: Vec<(ResourceId, Duration)>,
 }
 
 impl ConfiguredTimes {

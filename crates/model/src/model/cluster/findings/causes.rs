@@ -145,7 +145,14 @@ impl<'a> CauseSearch<'a> {
                     .and_then(|freeze| self.find(&[Rule::TicketMissing], freeze.ticket))
                     .or_else(of_twin)
             }
-            (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
+            (Rule::ResourceFailed, Topic::Resource(id)) => {
+                // The usual fix of a failure is a cleanup, which must wait until somebody has looked at that node.
+                let is_unproven = |own: &Finding| own.rule == Rule::StopUnproven && own.subject.resource() == Some(id);
+                let unproven = self.first_of(Rule::StopUnproven);
+                unproven
+                    .and_then(|_| self.cluster.counted_findings().position(is_unproven))
+                    .or_else(|| self.of_failure(id))
+            }
             (Rule::NodeOffline | Rule::NodeUnclean, Topic::Node(node)) => {
                 let own = self.find(&[Rule::NotReset, Rule::NodeStray, Rule::SbdSlot], node);
                 own.or_else(|| self.of_node(node)).or_else(|| self.of_fenced(node)).or_else(|| self.of_loop(node))

@@ -399,12 +399,13 @@ impl<'a> OpenIncident<'a> {
             |position: &&usize| cluster.outline().link(**position).is_some_and(|link| link.direct == link.first);
         let left = self.group.members.iter().find(is_left).filter(|_| cause.rule == Rule::FirstFailure);
         let to_end = left.map_or(cause, |position| &cluster.findings()[*position]);
-        let mut steps: Vec<Fix> = blank
-            .chain(lacking.flat_map(|comparison| &comparison.fixes))
-            .take(1)
-            .chain(&to_end.steps)
-            .cloned()
-            .collect();
+        let repair = blank.chain(lacking.flat_map(|comparison| &comparison.fixes)).next();
+        let mut steps = to_end.steps.clone();
+        // What may run twice is stopped before anything is repaired.
+        let is_unproven = cause.rule == Rule::StopUnproven;
+        if let Some(repair) = repair {
+            steps.insert(usize::from(is_unproven).min(steps.len()), repair.clone());
+        }
         let absent = cluster.absent_nodes(self.now);
         let roots = self.things.resources.iter().filter_map(|id| self.index.root(id));
         for way in
@@ -424,6 +425,7 @@ impl<'a> OpenIncident<'a> {
                 cleanup.filter(|cleanup| failed.steps.iter().any(|step| step.names(|own| own == cleanup)))
                 && let Remedy::Cleanup(id) = &cleanup
                 && !cause.rule.is_failure()
+                && !is_unproven
             {
                 steps.push(fix!["then: ", Fix::cleanup(id)].without_keys());
             }

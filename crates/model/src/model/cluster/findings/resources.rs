@@ -1,4 +1,4 @@
-//! Resources: failed, blocked, down, disabled, unmanaged, orphaned or active twice.
+//! Resources: failed, blocked, down, disabled, unmanaged, orphaned, active twice, or stopped without proof.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -15,6 +15,7 @@ use super::rules::Rule;
 use super::topic::Topic;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::cluster::obstacles::StartObstacle;
+use crate::model::cluster::unproven_stops::UnprovenStop;
 use crate::model::tools::pacemaker::member::NodeState;
 use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
 use crate::model::tools::pacemaker::restrictions::{Restriction, RestrictionOrigin};
@@ -149,6 +150,29 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         };
         let help = Fix::cleanup_after_repair(id);
         results.push(raise(with_failures(context, finding.help(help), evidence, &own_failures)));
+    }
+    results
+}
+
+/// Resources that may still run where the cluster counts them as stopped.
+pub(super) fn unproven_stops(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let mut results = Vec::new();
+    for UnprovenStop { failure, also_on } in context.cluster.unproven_stops() {
+        let (id, node) = (&failure.resource, &failure.node);
+        let title = match also_on {
+            Some(other) => format!("{id} runs on {other}, and may still run on {node}"),
+            None => format!("{id} may still run on {node}"),
+        };
+        let meaning = format!(
+            "Its agent has answered \"not installed\" on {node}, so its stop there proves nothing. \
+             A resource that runs twice can destroy data"
+        );
+        let by_hand = format!("on {node}, look for {id} without its agent; if it runs there, stop it by hand");
+        let finding = critical(Rule::StopUnproven, Topic::from(id).on(node), title)
+            .meaning(meaning)
+            .help(Fix::advice(by_hand))
+            .help(fix![format!("only then, once {node} is repaired: "), Fix::cleanup_on(id, node)]);
+        results.push(raise(context.with_status_evidence(finding, format!("failed ({})", failure.description()))));
     }
     results
 }

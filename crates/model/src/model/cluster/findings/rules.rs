@@ -75,6 +75,7 @@ rules! {
     CopyAwaited          "copy-awaited"           Status   0     -        -     -        -       -        -      Copies   -        -         With(Rule::CommitsHang);
     OldPrimary           "old-primary"            Status   0     -        -     -        -       -        -      Copies   -        -         With(Rule::CommitsHang);
     StrayPart            "stray-part"             Status   0     Tables   -     -        -       -        -      Services -        -         With(Rule::PartMissing);
+    StopUnproven         "stop-unproven"          Status   0     -        -     -        -       -        -      Services -        -         Own(resources::unproven_stops);
     NodeUnreachable      "node-unreachable"       Status   0     -        Lost  -        Passing -        -      -        Always   -         Own(nodes::states);
     NodeUnclean          "node-unclean"           Status   0     -        Lost  -        Passing -        -      -        Always   -         With(Rule::NodeUnreachable);
     NodeOffline          "node-offline"           Status   0     NoStack  Out   Failover Node    Stack    -      -        Always   -         With(Rule::NodeUnreachable);
