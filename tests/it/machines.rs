@@ -11,6 +11,7 @@ use hatui_sim::Scenario;
 use hatui_ui::report::metrics;
 
 use crate::causes::{status, why};
+use crate::node_programs::output_after;
 use crate::support::key_session::{Session, is_page_stable};
 
 pub(crate) const RULES: [&str; 13] = [
@@ -43,11 +44,21 @@ const WITH_SBD: [[&str; 2]; 2] = [["fence_virsh", "fence_sbd"], ["two_node = tru
 async fn cluster(changes: &[[&str; 2]]) -> Session {
     let text = changes.iter().fold(USUAL.to_owned(), |text, [old, new]| text.replace(old, new));
     let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    check(&mut session).await;
+    session
+}
+
+async fn check(session: &mut Session) {
     for effect in session.app.session.check(CheckScope::Failover) {
         session.perform(effect);
     }
     session.pass(Duration::from_secs(305)).await;
-    session
+}
+
+fn without_resources() -> Scenario {
+    let resources = &USUAL[USUAL.find("<resources>").unwrap()..USUAL.find("<rsc_defaults>").unwrap()];
+    let text = USUAL[..USUAL.find("[[fence]]").unwrap()].replace(resources, "<resources/><constraints/>");
+    Scenario::from_toml(&text.replace("two_node = true", "two_node = true\nfence = []\ndrbd = []")).unwrap()
 }
 
 async fn after(session: &mut Session, node: usize, head: &str, payload: &str) -> String {
@@ -314,20 +325,71 @@ async fn discarded_cib_comes_first_unless_the_cluster_is_new_or_the_peer_had_one
     let mut session = cluster(&[]).await;
     assert_has(&log_start_of_cib(&mut session, &[SET_ASIDE, EMPTY_START]).await, &["HEALTHY"]);
 
-    let resources = &USUAL[USUAL.find("<resources>").unwrap()..USUAL.find("<rsc_defaults>").unwrap()];
-    let devices = &USUAL[USUAL.find("[[fence]]").unwrap()..];
-    let mut session = cluster(&[
-        [resources, "<resources/><constraints/>"],
-        [devices, ""],
-        ["two_node = true", "two_node = true\nfence = []\ndrbd = []"],
-    ])
-    .await;
+    let mut session = Session::start_in(&without_resources(), |_| ()).await;
+    check(&mut session).await;
     let new = log_start_of_cib(&mut session, &[EMPTY_START]).await;
     assert!(!new.contains("discarded") && new.contains("provision complete"), "{new}");
     let text = log_start_of_cib(&mut session, &[SET_ASIDE, EMPTY_START]).await;
     let first = text.lines().next().unwrap();
     assert!(first.starts_with("CRITICAL") && first.contains("has discarded its configuration"), "{text}");
     assert_has(&text, &["first bring it back", "crm_verify --xml-file /var/lib/pacemaker/cib/cib.auto.Xq3Lp0"]);
+
+    let into_folder = "Archived /var/lib/pacemaker/cib/cib.xml and /var/lib/pacemaker/cib/cib.xml.sig in \
+                       /var/lib/pacemaker/cib/cib.auto.aB1 after digest mismatch";
+    assert_has(&log_start_of_cib(&mut session, &[into_folder, EMPTY_START]).await, &["cib.auto.aB1/cib.xml"]);
+    let corrupt = "Cluster configuration file /var/lib/pacemaker/cib/cib.xml is corrupt (unparseable as XML)";
+    assert_has(&log_start_of_cib(&mut session, &[corrupt, EMPTY_START]).await, &["[cib-discarded]", "cib.xml away"]);
+}
+
+/// The fix of `cib-discarded` if a script has filled Pacemaker's folder on the second node. The logs have no line.
+async fn fix_beside_saved_cibs(script: &'static str) -> Option<String> {
+    const FOLDER: &str = r#"mkdir -p /var/lib/pacemaker/cib; cd /var/lib/pacemaker/cib
+save() { # FILE TIME EPOCH RESOURCES
+  printf '<cib admin_epoch="0" epoch="%s">\n<resources>%s</resources>\n</cib>\n' "$3" "$4" >"$1"; touch -d "@$2" "$1"
+}
+db='<master id="db-clone"><primitive id="db"/></master>'
+"#;
+    let mut session = Session::start_in(&without_resources(), |_| ()).await;
+    session.own_answer = Box::new(move |node, argv| {
+        argv.arguments().iter().find(|word| node.as_str() == "ha-node-2" && word.starts_with("saved_cibs:"))?;
+        output_after(&format!("{FOLDER}{script}"), argv)
+    });
+    for effect in session.app.session.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+    session.pass(Duration::from_secs(15)).await;
+    Some(session.finding("cib-discarded")?.fix().iter().flat_map(|step| [step.as_str(), "\n"]).collect())
+}
+
+#[tokio::test(start_paused = true)]
+async fn lost_configuration_is_found_from_the_saved_files() {
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    let restore = "ha-node-2# cibadmin --replace --xml-file /var/lib/pacemaker/cib/";
+    for (script, step) in [
+        (r#"save cib.auto.aB1 20 900 "$db"; save cib.xml 30 1"#, format!("{restore}cib.auto.aB1\n")),
+        (r#"mkdir cib.auto.aB1; save cib.auto.aB1/cib.xml 20 900 "$db""#, format!("{restore}cib.auto.aB1/cib.xml\n")),
+        (r#"save cib.auto.aB1 20 0 "$db""#, "raise admin_epoch".to_owned()),
+        (r#"save cib-99.raw 10 899 "$db"; save cib-0.raw 20 900 "$db"; : >cib.xml"#, format!("{restore}cib-0.raw\n")),
+        (": >cib.xml", "hatui config restore FILE".to_owned()),
+        (r#"save cib.xml 20 900 "$db"; sed -i '$d' cib.xml"#, "cib.xml away and restart Pacemaker".to_owned()),
+    ] {
+        let fix = fix_beside_saved_cibs(script).await.unwrap_or_default();
+        assert!(fix.contains(&step), "{script}: {fix}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn configuration_that_is_empty_on_purpose_is_no_loss() {
+    for script in [
+        "",
+        "save cib-1.raw 10 0; save cib.xml 20 1",
+        r#"save cib-1.raw 10 0 "$db"; save cib.xml 20 1"#,
+        r#"save cib.auto.aB1 10 900 "$db"; save cib-1.raw 20 0 "$db"; save cib.xml 30 1"#,
+    ] {
+        assert_eq!(fix_beside_saved_cibs(script).await, None, "{script}");
+    }
 }
 
 #[tokio::test(start_paused = true)]

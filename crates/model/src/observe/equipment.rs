@@ -6,6 +6,7 @@ use hatui_parsers::cib::SECRET_WORDS;
 
 use super::messages::public_message;
 use super::node_program;
+use super::saved_cibs::SavedFile;
 use super::setup::{ConfiguredResource, CorosyncConf};
 use crate::model::cluster::equipment::{
     AssetNeed, AssetState, ChangedFile, DataTrace, Equipment, NamedAsset, NamedProgram, ProgramUse, TraceKind,
@@ -50,6 +51,7 @@ pub struct EquipmentReport {
     pub(super) drbd_files: Option<Vec<ConfiguredResource>>,
     /// `None`: the module is not loaded, and the files were not read.
     pub(super) drbd_version: Option<Text>,
+    pub(super) saved_cibs: Vec<SavedFile>,
     pub(super) mounted_at_boot: BTreeSet<Text>,
     /// For each disk with a name that can change at a reboot, one that does not.
     pub(super) stable_names: BTreeMap<Text, Text>,
@@ -242,6 +244,7 @@ impl EquipmentReport {
             ["content", path, ref line @ ..] => {
                 equipment.details.contents.entry(path.into()).or_default().push(configuration_line(&line.join("    ")));
             }
+            ["saved", ref file @ ..] => self.saved_cibs.extend(SavedFile::read(file)),
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
             ["node", "uid", id] => self.is_by_root = id == "0",

@@ -316,7 +316,7 @@ unit() {
 
 examine() { # KIND NAME
   case $1 in
-    absence | agent | card | content | data | log | network | owners | ports | signatures | trouble | unit) "$1" "$2" ;;
+    absence | agent | card | content | data | log | network | owners | ports | saved_cibs | signatures | trouble | unit) "$1" "$2" ;;
     file) path "$@" && includes "$2" ;;
     path) path "$@" ;;
     program) program "$@" ;;

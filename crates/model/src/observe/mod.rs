@@ -42,6 +42,7 @@ mod preview;
 mod program_log;
 pub mod reader;
 mod recorded_operations;
+mod saved_cibs;
 mod secrecy;
 mod sections;
 pub mod setup;

@@ -5,6 +5,8 @@
 #   details PATH USER:GROUP MODE    of each path that was asked for
 #   content PATH LINE               of a small text that any user may read
 #   signatures PATH TYPE...         of a disk that could be read
+#   saved damaged SECONDS PATH      a cib.xml that is empty, or lacks its end
+#   saved resources SECONDS PATH ADMIN-EPOCH EPOCH    the last whole CIB with resources; SECONDS: when it was written
 #   logged LINE                     of Corosync, in the last five minutes
 
 # These differ on all nodes, are rewritten in normal use, or are hatui's own.
@@ -51,4 +53,21 @@ log() {
     lines=$(tail -q -n 300 /var/log/{corosync,cluster}/corosync.log | grep -aF "${minutes[@]}")
   fi
   while IFS= read -r line; do [[ -z $line ]] || row logged "${line:0:300}"; done <<<"$lines"
+}
+
+# Since Pacemaker 3.0.2, cib.auto.* is a folder. Only root and hacluster may read the files.
+saved_cibs() {
+  local folder=/var/lib/pacemaker/cib file newest='' header admin_epoch=0 epoch=0
+  file=$folder/cib.xml
+  if [[ -f $file && (! -s $file || -r $file) ]] && ! grep -aqs '</cib>' -- "$file"; then
+    row saved damaged "$(stat -c %Y -- "$file")" "$file"
+  fi
+  while IFS= read -r file; do
+    [[ -z $newest || $file -nt $newest ]] && grep -aq '</cib>' -- "$file" && newest=$file
+  done < <(timeout 5 grep -alsE -D skip -d skip '<(primitive|bundle)[[:space:]]' -- "$folder"/{cib.xml,cib-*.raw,cib.auto.*,cib.auto.*/cib.xml})
+  [[ $newest ]] || return 0
+  IFS= read -r -d '' -n 2000 header <"$newest"
+  [[ ! $header =~ [[:space:]]admin_epoch=[\"\']([0-9]+) ]] || admin_epoch=${BASH_REMATCH[1]}
+  [[ ! $header =~ [[:space:]]epoch=[\"\']([0-9]+) ]] || epoch=${BASH_REMATCH[1]}
+  row saved resources "$(stat -c %Y -- "$newest")" "$newest" "$admin_epoch" "$epoch"
 }

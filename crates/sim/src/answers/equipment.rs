@@ -56,7 +56,8 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
     for (kind, name) in needs.iter().filter_map(|need| need.split_once(':')) {
         match (kind, name) {
             ("data", question) => text.extend(data_line(question)),
-            ("trouble" | "content" | "signatures", _) => {}
+            // The simulated nodes never lose their CIB, so no saved one is newer than the live one.
+            ("trouble" | "content" | "signatures" | "saved_cibs", _) => {}
             _ => text.push_str(&state_line(world, node, kind, name)),
         }
         if name == UMBRELLA {

@@ -127,6 +127,9 @@ impl NodeQuery for EquipmentQuery {
             {
                 self.assets.insert(AssetKind::Ports.named("all"));
             }
+            if self.status.as_ref().is_some_and(|status| status.resources.is_empty()) {
+                self.assets.insert(AssetKind::SavedCibs.named("all"));
+            }
         }
         let troubled_nodes = context.cluster.troubled_nodes(context.now);
         is_changed |= core::mem::replace(&mut self.troubled_nodes, troubled_nodes) != self.troubled_nodes;

@@ -129,6 +129,8 @@ pub struct Inspection {
     /// The resource agents that are not executable.
     pub(crate) unusable_agents: BTreeMap<NodeName, Vec<Asset>>,
     pub(crate) has_qdevice: bool,
+    /// Of all nodes. They are read only while the cluster has no resource.
+    pub(crate) saved_cibs: Vec<super::saved_cibs::SavedCib>,
     /// The names in the node lists of all `corosync.conf`; `None`: a file is unread, or has a node without a name.
     pub(crate) corosync_nodes: Option<BTreeSet<NodeName>>,
     /// Where the resources mount their file systems.

@@ -28,6 +28,7 @@ pub(crate) mod readiness;
 pub(crate) mod reducer;
 pub(crate) mod resource_index;
 pub mod returns;
+pub(crate) mod saved_cibs;
 pub mod tables;
 mod tool_values;
 pub mod unproven_stops;

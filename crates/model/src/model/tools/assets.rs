@@ -46,6 +46,8 @@ pub enum AssetKind {
     Signatures,
     /// What Corosync has logged in the last minutes, at any level.
     Log,
+    /// The CIBs that Pacemaker has saved.
+    SavedCibs,
 }
 
 impl fmt::Display for Asset {
@@ -95,7 +97,7 @@ impl Asset {
 }
 
 impl AssetKind {
-    const ALL: [Self; 20] = [
+    const ALL: [Self; 21] = [
         Self::Agent,
         Self::Unit,
         Self::Program,
@@ -116,6 +118,7 @@ impl AssetKind {
         Self::Content,
         Self::Signatures,
         Self::Log,
+        Self::SavedCibs,
     ];
 
     /// Its name for the program on the nodes.
@@ -141,6 +144,7 @@ impl AssetKind {
             Self::Content => "content",
             Self::Signatures => "signatures",
             Self::Log => "log",
+            Self::SavedCibs => "saved_cibs",
         }
     }
 

@@ -80,6 +80,10 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
     }
     let repeated_lines = repeated_lines(&inspector.reports);
     let has_qdevice = setup.voting == Voting::Qdevice;
+    let mut saved_cibs = Vec::new();
+    for (node, report) in &inspector.reports {
+        saved_cibs.extend(report.saved_cibs.iter().map(|file| file.on(node)));
+    }
     Inspection {
         problems,
         corosync_nodes: inspector.corosync_nodes(),
@@ -93,6 +97,7 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
         is_compared: false,
         unread: BTreeMap::new(),
         has_qdevice,
+        saved_cibs,
         hosts,
         chains: setup.chains,
         data,
