@@ -328,3 +328,14 @@ fn question_of_ubuntus_installer_counts_only_without_progress() {
         assert!(output.ends_with("exit 0\n"), "{output}");
     }
 }
+
+#[test]
+fn members_of_a_corosync_conf_with_crlf_have_their_addresses() {
+    let setup = r#"
+mkdir -p /etc/corosync
+printf 'nodelist {\r\nnode {\r\nring0_addr: ring-a\r\n}\r\n}\r\n' >/etc/corosync/corosync.conf
+stub ip :
+stub getent 'test "$3" != ring-a || echo 10.0.0.1 ring-a'"#;
+    let Some(output) = output_after(setup, &hatui_model::observe::members::argv()) else { return };
+    assert!(output.contains("\nring ring-a 10.0.0.1 ring-a\n"), "{output}");
+}

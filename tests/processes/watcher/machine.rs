@@ -52,7 +52,7 @@ fn long_log_gives_only_its_last_complaints() {
 #[test]
 fn sbd_is_asked_for_the_slots_of_each_disk_with_a_header() {
     let node = &Node::new();
-    node.put("sbd-settings", "# SBD_DEVICE=/dev/old\nSBD_DEVICE=\"/dev/vdc;/dev/vdd\"\nSBD_OPTS=-v\n");
+    node.put("sbd-settings", "# SBD_DEVICE=/dev/old\nSBD_DEVICE=\"/dev/vdc;/dev/vdd\"\r\nSBD_OPTS=-v\n");
     std::fs::create_dir_all(node.dir.join("sbd.-d_/dev")).unwrap();
     node.put("sbd.out", "== disk unreadable!\n");
     node.put("sbd.-d_/dev/vdc_dump.out", "Timeout (msgwait)  : 10\n");

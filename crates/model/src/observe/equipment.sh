@@ -81,7 +81,7 @@ includes() { # FILE
   ((${#summed[@]} && ${#searched[@]} < 50)) && [[ ${summed[-1]} = "$1" && -z ${searched[$1]:-} ]] || return 0
   searched[$1]=1
   IFS= read -r -d '' -n 65536 text <"$1"
-  text=$'\n'$text$'\n'
+  text=$'\n'${text//$'\r\n'/$'\n'}$'\n'
   while [[ $text =~ $pattern ]]; do
     name=${BASH_REMATCH[1]}
     text=$'\n'${text#*"${BASH_REMATCH[0]}"}
@@ -241,7 +241,9 @@ note_check() { # Assert|Condition SETTING VALUE
 read_unit_file() {
   local key value rest next
   while IFS=$'= \t' read -r key value rest || [[ $key ]]; do
-    while [[ $key != [\#\;]* && $rest == *\\ ]] && read -r next; do rest="${rest%\\} $next"; done
+    # systemd accepts CRLF.
+    key=${key%$'\r'} value=${value%$'\r'} rest=${rest%$'\r'}
+    while [[ $key != [\#\;]* && $rest == *\\ ]] && read -r next; do rest="${rest%\\} ${next%$'\r'}"; done
     case $key in
       User | Group | DynamicUser | WorkingDirectory | StateDirectory) settings[$key]=$value ;;
       ExecStart | ExecStartPre | EnvironmentFile)
@@ -331,13 +333,16 @@ stack_file() { # corosync|drbd FILE
   text=
   [[ -f $2 && -r $2 ]] || { row unread "$1"; return; }
   IFS= read -r -d '' -n 262144 text <"$2"
+  # Corosync and drbdadm accept CRLF.
+  text=${text//$'\r\n'/$'\n'} text=${text%$'\r'}
   while [[ $text =~ $secret ]]; do text=${text/"${BASH_REMATCH[0]}"/}; done
   row text "$1" "${text//$'\n'/$'\ntext\t'$1$'\t'}"
 }
 
 # An empty script succeeds without doing its job, and one without its interpreter does not start.
+# The kernel takes the CR of a CRLF as a part of the interpreter's name.
 examine_script() { # PATH
-  local first='' pattern='^#![[:blank:]]*(/[[:graph:]]+)'
+  local first='' pattern='^#![[:blank:]]*(/[^[:blank:]]+)'
   ! is_on_volume "$1" && [[ ${present[*]: -1} = "$1" && -f $1 && -r $1 ]] || return 0
   [[ -s $1 ]] || row has path broken "$1"
   IFS= read -r -n 256 first <"$1"

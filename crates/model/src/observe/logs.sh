@@ -54,7 +54,7 @@ file '\)\[[0-9]+\]:[[:blank:]]|error output \[|:stderr \[| operation for ' /var/
 give agents file || { lines=$(journal 300 -u pacemaker); give agents journal; }
 lines=$(journal 200 -u corosync)
 give corosync journal || {
-  named=$(sed -nE 's/^[[:space:]]*logfile:[[:space:]]*//p' /etc/corosync/corosync.conf 2>/dev/null | head -n 1)
+  named=$(sed -nE 's/[[:space:]]+$//; s/^[[:space:]]*logfile:[[:space:]]*//p' /etc/corosync/corosync.conf 2>/dev/null | head -n 1)
   file ' corosync(\[| +[a-z]+ +\[)' "$named" /var/log/corosync/corosync.log /var/log/cluster/corosync.log /var/log/messages /var/log/syslog
   give corosync file || none corosync
 }

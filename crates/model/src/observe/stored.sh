@@ -86,7 +86,7 @@ ping_peers() {
     else
       { ping -n -q -c 1 -W 2 -- "$address" >/dev/null && say "answers address=$address"; } &
     fi
-  done < <(sed -n 's/^[[:space:]]*ring[0-7]_addr:[[:space:]]*//p' $conf)
+  done < <(sed -n 's/[[:space:]]*$//; s/^[[:space:]]*ring[0-7]_addr:[[:space:]]*//p' $conf)
 }
 
 exec 2>/dev/null

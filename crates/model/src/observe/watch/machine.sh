@@ -92,6 +92,8 @@ sbd_disks() {
   for file in /etc/default/sbd /etc/sysconfig/sbd; do
     [ -r $file ] || continue
     while read -r line; do
+      # SBD gets these settings from systemd, which accepts CRLF.
+      line=${line%$'\r'}
       case $line in SBD_DEVICE=* | SBD_WATCHDOG_TIMEOUT=* | SBD_STARTMODE=*) text+=$line$nl ;; esac
       case $line in SBD_DEVICE=*) devices=${line#*=} devices=${devices%%#*} ;; esac
     done <$file
