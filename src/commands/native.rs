@@ -1,6 +1,7 @@
 //! The commands of pcs and crmsh that hatui lacks. They are no typos, so the answer is the native command.
 
 use crate::error::UserError;
+use crate::model::{Fix, FixReader};
 
 struct NativeVerbs {
     tool: &'static str,
@@ -48,8 +49,11 @@ const LACKING: &[NativeVerbs] = &[
     verbs("pcs", "stonith", "cleanup defaults disable enable refresh sbd update-scsi-devices"),
 ];
 
-const EDIT_COROSYNC: &str = "for the token: hatui corosync token MS; else edit corosync.conf on each node, check it with `corosync -t`, \
-     and run `corosync-cfgtool -R` twice on one node";
+/// Stands for the command that reloads Corosync, with its condition. No cluster is read here, so nothing can check that.
+const RELOAD: &str = "<reload>";
+
+const EDIT_COROSYNC: &str = "for the token: hatui corosync token MS; else edit corosync.conf on each node, and check it with \
+     `corosync -t`; then twice on one node, <reload>";
 
 /// The way for the commands that hatui has under another name, or for which pcs needs logins to pcsd on all nodes.
 const OTHER_WAYS: &[(&str, &str)] = &[
@@ -61,10 +65,10 @@ const OTHER_WAYS: &[(&str, &str)] = &[
     ("corosync edit", EDIT_COROSYNC),
     (
         "cluster link",
-        "edit ringN_addr of all nodes in each corosync.conf, then on one node: corosync-cfgtool -R; to change an address, first add a link with the new one",
+        "edit ringN_addr of all nodes in each corosync.conf (to change an address, first add a link with the new one); then on one node, <reload>",
     ),
-    ("cluster reload", "on one node: corosync-cfgtool -R"),
-    ("cluster sync", "copy /etc/corosync/corosync.conf to each node, then on one node: corosync-cfgtool -R"),
+    ("cluster reload", "on one node, <reload>"),
+    ("cluster sync", "copy /etc/corosync/corosync.conf to each node; then on one node, <reload>"),
     ("cluster enable", "hatui provision complete; or on each node: systemctl enable corosync pacemaker"),
     ("cluster disable", "on each node: systemctl disable corosync pacemaker"),
     ("cluster setup", "hatui provision"),
@@ -83,8 +87,10 @@ pub(super) fn lacking_command(operands: &str) -> Option<UserError> {
         if (noun.is_empty() || name[0] == *noun) && verbs.split_whitespace().any(|verb| verb == name[length - 1]) {
             let (name, rest) = (name.join(" "), if words.len() > length { " ..." } else { "" });
             let is_begun = |start: &str| start.split(' ').eq(words.iter().take(start.split(' ').count()).copied());
-            let other = OTHER_WAYS.iter().find(|(start, _)| is_begun(start)).map(|(_, way)| (*way).to_owned());
-            let fix = other.unwrap_or_else(|| format!("on a node: {tool} {name}{rest}"));
+            let fix = match OTHER_WAYS.iter().find(|(start, _)| is_begun(start)) {
+                Some((_, way)) => way.replace(RELOAD, &Fix::reload_corosync().render(FixReader::Shell)),
+                None => format!("on a node: {tool} {name}{rest}"),
+            };
             return Some(UserError::usage(format!("`{name}` is not supported"), fix));
         }
     }

@@ -139,6 +139,42 @@ async fn assert_every_second_case(first: usize) {
 }
 
 #[tokio::test(start_paused = true)]
+async fn reload_is_advised_as_far_as_its_premise_is_checked() {
+    const FILE: &str = "sed -i '/key:/d; s/two_node: 1//' /etc/corosync/corosync.conf
+printf 'nodelist {\\nnode {\\nring0_addr: ring-a\\n}\\n}\\n' >>/etc/corosync/corosync.conf
+stub getent 'echo 10.10.1.11 STREAM'
+add() { sed -i \"s|mcastport.*|&\\n$1|\" /etc/corosync/corosync.conf; }";
+    const ADVISED: &str = "on both nodes, then: corosync-cfgtool -R";
+    const WITH_CONDITION: &str = "and resolve its names: corosync-cfgtool -R";
+    const OTHER_KEY: &str = "echo other >/etc/corosync/authkey";
+    const KEY_DIFFERS: &str = "do not reload Corosync: authkey differs between ha-node-1 and ha-node-2";
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    for [both, standby, expected] in [
+        ["", "", ADVISED],
+        ["add 'crypto_hash: none'", OTHER_KEY, ADVISED],
+        ["", OTHER_KEY, KEY_DIFFERS],
+        ["add 'keyfile: /etc/own'; echo a >/etc/own", "echo b >/etc/own", KEY_DIFFERS],
+        ["", "add 'token: 9000'", "do not reload Corosync: corosync.conf (totem.token) differs"],
+        ["", "stub getent 'exit 2'", "do not reload Corosync: ha-node-2 cannot resolve ring-a"],
+        ["", "stub getent 'exit 124'", WITH_CONDITION],
+        ["add 'key: hunter2'", "", WITH_CONDITION],
+    ] {
+        let case = Case {
+            configuration: [("two_node = true".to_owned(), "two_node = false".to_owned())].into(),
+            both: format!("{FILE}\n{both}"),
+            standby: standby.to_owned(),
+            ..Case::default()
+        };
+        let session = case.checked(cases().sound).await;
+        let fix: String = session.finding("quorum-fragile").unwrap().fix().iter().map(|step| step.as_str()).collect();
+        assert!(fix.contains(expected), "{both} {standby}: {fix}");
+        assert_eq!(fix.contains("cfgtool -R"), expected.contains("cfgtool -R"), "{fix}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn move_to_a_node_without_the_program_of_pgsql_is_a_fencing() {
     if output_after("", &Argv::new("true")).is_none() {
         return;

@@ -39,6 +39,7 @@ fn wrong_names_and_changes_are_refused() {
         ("resource status web --json", "cannot be used with"),
         ("resource failcount web-app delete ha-node-2", "hatui resource cleanup"),
         ("stonith history cleanup", "is not supported"),
+        ("cluster reload corosync", "only if all nodes have the same"),
     ] {
         let output = on_demo(&home, call);
         assert!(output.code == 64 && output.err.contains(message), "{call}: {}", output.err);

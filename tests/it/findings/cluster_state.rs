@@ -299,3 +299,14 @@ fn a_short_stop_is_moving_and_changes_no_verdict() {
         );
     }
 }
+
+#[test]
+fn new_token_of_one_node_wakes_the_others() {
+    let woken = |by: &str| {
+        let steps = format!("[[case.step]]\ntoken_ms = 3000\n[[case.step]]\nat = 2\nby = [{by}]\ntoken_ms = 5000");
+        let outcome = play_toml(&format!("at = 2\n{steps}"));
+        outcome.cluster.contradictions(outcome.now).into_iter().map(|found| found.node).collect::<Vec<_>>()
+    };
+    assert_eq!(woken("\"ha-node-2\""), [NodeKey::new("ha-node-1"), NodeKey::new("ha-node-3")]);
+    assert_eq!(woken(""), []);
+}

@@ -59,6 +59,7 @@ fn each_delayed_finding_is_waited_for() {
             "resource-down",
             "service-down",
             "split-cluster",
+            "timers-differ",
             "tool-failed",
             "views-differ"
         ]

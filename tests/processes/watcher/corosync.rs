@@ -332,3 +332,32 @@ fn optional_tool_that_times_out_is_reported() {
     node.remove("drbdadm.-d_dump.hang");
     assert_eq!(watcher.nth("ok", 1).keys, "tool=drbdadm kind=policies");
 }
+
+#[test]
+fn wake_repeats_the_units_only_if_the_timers_have_changed() {
+    let node = &Node::new();
+    healthy(node);
+    let set_token = |token: u32| {
+        let timers =
+            format!("runtime.config.totem.token (u32) = {token}\nruntime.config.totem.consensus (u32) = 6000\n");
+        let keys = "runtime.config.totem.token_runtime.config.totem.consensus";
+        node.put(&format!("corosync-cmapctl.{keys}_runtime.config.totem.interface._nodelist.node..out"), &timers);
+        node.put(&format!("corosync-cmapctl.-g_{keys}.out"), &timers);
+    };
+    set_token(3000);
+    // Only root may query the timers. The stub answers every user.
+    if !rustix::process::geteuid().is_root() {
+        node.replace_limit(r#"[ "$UID" = 0 ]"#, "true");
+    }
+    let watcher = node.watch_without_polling("corosync");
+    watcher.nth("latency", 1);
+    watcher.send("w");
+    until("a look at the timers", || {
+        node.calls("corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus") == 1
+    });
+    watcher.wait_for_beats(1);
+    assert_eq!(node.calls("corosync -v"), 1);
+    set_token(5000);
+    watcher.send("w");
+    assert!(watcher.nth("units", 2).text().contains("\ntoken 5000"));
+}

@@ -45,6 +45,8 @@ pub struct EquipmentReport {
     pub(super) host: super::chain::HostReport,
     pub(super) faults: Vec<NodeFault>,
     pub(super) has_unfinished_completion: bool,
+    /// Whether `corosync.conf` itself has the key.
+    pub(super) has_inline_key: bool,
     /// `None`: unreadable.
     pub(super) corosync: Option<CorosyncConf>,
     /// `None`: a file is unreadable.
@@ -253,6 +255,7 @@ impl EquipmentReport {
             ["node", "drbd", version] => self.drbd_version = Some(Text::new(version)),
             ["node", "pacemaker", "disabled"] => self.faults.push(NodeFault::NoPacemakerAtBoot),
             ["node", "completion", "unfinished"] => self.has_unfinished_completion = true,
+            ["node", "key", "inline"] => self.has_inline_key = true,
             ["node", "sbd", "stopped"] => self.faults.push(NodeFault::NoSbd),
             _ => {}
         }

@@ -335,6 +335,7 @@ stack_file() { # corosync|drbd FILE
   IFS= read -r -d '' -n 262144 text <"$2"
   # Corosync and drbdadm accept CRLF.
   text=${text//$'\r\n'/$'\n'} text=${text%$'\r'}
+  [[ $1 != corosync || ! $'\n'$text =~ $'\n'[[:blank:]]*key[[:blank:]]*: ]] || row node key inline
   while [[ $text =~ $secret ]]; do text=${text/"${BASH_REMATCH[0]}"/}; done
   row text "$1" "${text//$'\n'/$'\ntext\t'$1$'\t'}"
 }
@@ -395,6 +396,7 @@ stack() {
   stack_programs "$text"
   ring_names "$text"
   path file /etc/corosync/authkey
+  [[ ! $text =~ $'\n'[[:blank:]]*keyfile[[:blank:]]*:[[:blank:]]*(/[^[:space:]]+) ]] || path file "${BASH_REMATCH[1]}"
   if read -r _ version _ </proc/drbd; then
     row node drbd "$version"
     [[ -r /etc/drbd.d || ! -e /etc/drbd.d ]] || row unread drbd

@@ -29,7 +29,7 @@ impl World {
 }
 
 pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
-    let mut text = "node\tuid\t0\n".to_owned();
+    let mut text = "node\tuid\t0\nsum\t5d41402abc4b2a76\t/etc/corosync/authkey\n".to_owned();
     for line in corosync_conf(world, node).lines() {
         let _ = writeln!(text, "text\tcorosync\t{line}");
     }

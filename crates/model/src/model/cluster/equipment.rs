@@ -129,6 +129,7 @@ pub struct Inspection {
     /// The resource agents that are not executable.
     pub(crate) unusable_agents: BTreeMap<NodeName, Vec<Asset>>,
     pub(crate) has_qdevice: bool,
+    pub(crate) reload: super::reload::ReloadInputs,
     /// Of all nodes. They are read only while the cluster has no resource.
     pub(crate) saved_cibs: Vec<super::saved_cibs::SavedCib>,
     /// The names in the node lists of all `corosync.conf`; `None`: a file is unread, or has a node without a name.

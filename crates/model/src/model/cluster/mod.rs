@@ -26,6 +26,7 @@ mod premises;
 pub mod quotations;
 pub(crate) mod readiness;
 pub(crate) mod reducer;
+pub(crate) mod reload;
 pub(crate) mod resource_index;
 pub mod returns;
 pub(crate) mod saved_cibs;

@@ -61,6 +61,11 @@ impl Cluster {
             Premise::FencingFails(node) => self.fencing_fails(node),
             Premise::PeerGetsFenced => self.peer_gets_fenced(),
             Premise::NoStopHasFailed => self.no_stop_has_failed(),
+            Premise::ReloadIsSafe => match self.reload_obstacle() {
+                Some(repair) => PremiseState::Refuted(repair),
+                None if self.is_reload_checked() => PremiseState::Holds,
+                None => PremiseState::Unknown,
+            },
             Premise::PlugIsWrong { device, node } => self.plug_is_wrong(device, node),
         }
     }

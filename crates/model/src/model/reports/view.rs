@@ -130,6 +130,8 @@ pub struct View {
     pub(in crate::model) awaits_status: bool,
     pub(crate) machine: MachineReport,
     pub timers: Option<TotemTimers>,
+    /// When it has reported other timers than before. The first report is no change.
+    pub(crate) timers_changed_at: Option<Stamp>,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(crate::model::values::ids::NodeId, u32), Vec<u32>>,
     /// When the latest of those averages arrived.
@@ -326,7 +328,11 @@ impl View {
             }
             Observed::Clock(ahead) => self.take_clock(*ahead, at),
             Observed::Machine(update) => self.machine.add(update, at),
-            Observed::Timers(timers) => self.timers = Some(*timers),
+            Observed::Timers(timers) => {
+                if self.timers.replace(*timers).is_some_and(|old| old != *timers) {
+                    self.timers_changed_at = Some(at);
+                }
+            }
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::Remote => self.is_remote = true,
             Observed::PromptedLogin => self.prompted_login = Some(at),

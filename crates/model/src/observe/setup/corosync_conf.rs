@@ -188,8 +188,12 @@ impl CorosyncConf {
         if !differing.is_empty() {
             return Some(format!("corosync.conf ({})", list(&differing)));
         }
-        let uses_key = self.option("crypto_hash") != "none" && self.option("secauth") != "off";
-        (uses_key && !has_same_authkey).then(|| "authkey".to_owned())
+        (self.may_use_key() && !has_same_authkey).then(|| "authkey".to_owned())
+    }
+
+    /// The default depends on the version of Corosync, so only a setting rules the key out.
+    pub(super) fn may_use_key(&self) -> bool {
+        self.option("crypto_hash") != "none" && self.option("secauth") != "off"
     }
 
     /// The names of the nodes.

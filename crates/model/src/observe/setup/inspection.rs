@@ -1,5 +1,6 @@
 //! The checks of the set-up for the monitor: the configuration, with the files that the user may read on the nodes.
 
+use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::membership::{missing_ring_addresses, repeated_lines};
@@ -11,6 +12,7 @@ use crate::model::cluster::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
     unfinished_completion,
 };
+use crate::model::cluster::reload::{FileDifference, ReloadInputs};
 use crate::model::tools::assets::{Asset, AssetKind};
 use crate::model::tools::chain::HostFacts;
 use crate::model::tools::cib::CibElement;
@@ -80,6 +82,7 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
     }
     let repeated_lines = repeated_lines(&inspector.reports);
     let has_qdevice = setup.voting == Voting::Qdevice;
+    let reload = inspector.reload_inputs();
     let mut saved_cibs = Vec::new();
     for (node, report) in &inspector.reports {
         saved_cibs.extend(report.saved_cibs.iter().map(|file| file.on(node)));
@@ -97,6 +100,7 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
         is_compared: false,
         unread: BTreeMap::new(),
         has_qdevice,
+        reload,
         saved_cibs,
         hosts,
         chains: setup.chains,
@@ -199,6 +203,24 @@ impl<'a> Inspector<'a> {
         Some(CorosyncDifference { node: (*node).clone(), part: differing_part(report, usual)?.into() })
     }
 
+    fn reload_inputs(&self) -> ReloadInputs {
+        let mut inputs = ReloadInputs::default();
+        for (&node, report) in &self.reports {
+            if has_all_for_reload(report) {
+                inputs.checked.insert(node.clone());
+            }
+            if let Some(name) = report.equipment.tables.unresolved_name() {
+                inputs.unresolved.insert(node.clone(), name.clone());
+            }
+            for (&other, of_other) in self.reports.iter().filter(|(other, _)| **other > node) {
+                if let Some(part) = differing_part(report, of_other) {
+                    inputs.differences.push(FileDifference { nodes: [node.clone(), other.clone()], part: part.into() });
+                }
+            }
+        }
+        inputs
+    }
+
     fn volume(&mut self, name: &str, agent: Option<CibElement<'a>>) -> Option<VolumeSetup> {
         let with_file = self.reports.iter().find_map(|(node, report)| Some((*node, *report, drbd_file(report, name)?)));
         let Some((source, report, file)) = with_file else {
@@ -232,8 +254,24 @@ impl<'a> Inspector<'a> {
     }
 }
 
+/// The checksum of the file with Corosync's key.
+fn key_checksum(report: &EquipmentReport) -> Option<&Text> {
+    let named = report.corosync.as_ref()?.option("keyfile");
+    report.equipment.checksums.get(if named.is_empty() { AUTHKEY } else { named })
+}
+
+/// A key inside `corosync.conf` never leaves its node, so it cannot be compared.
+fn has_all_for_reload(report: &EquipmentReport) -> bool {
+    let Some(file) = &report.corosync else { return false };
+    let has_key = !file.may_use_key() || (!report.has_inline_key && key_checksum(report).is_some());
+    let names = &report.equipment.tables.names;
+    let resolves = |name: &str| name.parse::<IpAddr>().is_ok() || names.get(name).is_some_and(Option::is_some);
+    let mut rings = file.nodes.iter().flatten().filter(|(key, _)| key.ends_with("_addr"));
+    has_key && rings.all(|(_, address)| resolves(address))
+}
+
 fn differing_part(one: &EquipmentReport, other: &EquipmentReport) -> Option<String> {
-    let keys = one.equipment.checksums.get(AUTHKEY).zip(other.equipment.checksums.get(AUTHKEY));
+    let keys = key_checksum(one).zip(key_checksum(other));
     one.corosync.as_ref()?.difference(other.corosync.as_ref()?, keys.is_none_or(|(own, theirs)| own == theirs))
 }
 

@@ -3,7 +3,7 @@
 feed=corosync
 start() {
   quorum_at=0 links_at=0 clock_at=0 waker= waker_at=0 well= units= policies= snapshots= log= rested_at=0 again_at=0
-  mismatch= matched= matched_until=0
+  mismatch= matched= matched_until=0 is_doubted=
   quiet=$((slow * 100)) seldom=$((slow * 600))
   denial_pause=$seldom
   # Each sudo adds a line to a log.
@@ -41,6 +41,15 @@ units() {
     done </proc/self/fd/8
   fi
   [ "$text" = "$units" ] || { units=$text; frame 'units rc=0' "${text%"$nl"}"; }
+}
+# Has `units` repeated if the token or the consensus in force is not the one that was sent.
+compare_timers() {
+  [ "$UID" = 0 ] && [[ $units == *token\ * ]] || return 0
+  run units corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus
+  [ "$rc" = 0 ] || return 0
+  while read -r name _ _ value; do
+    [[ $nl$units == *"$nl${name##*.} $value$nl"* ]] || chore_at[units]=
+  done </proc/self/fd/8
 }
 # The clock of this node, for a comparison with the others.
 tell_time() {
@@ -196,7 +205,7 @@ policy_lines() {
 }
 step() {
   # Pacemaker can report a change a moment before Corosync has it, so one more query follows.
-  if [ -n "$wake" ]; then wake=; [ -z "$well" ] || links_at=0 quorum_at=0 again_at=$((now + slow * 100)); fi
+  if [ -n "$wake" ]; then wake=; [ -z "$well" ] || links_at=0 quorum_at=0 again_at=$((now + slow * 100)) is_doubted=1; fi
   # Many messages come at once: a pause after each query.
   if [ "$now" -ge $rested_at ]; then
     looked=$now
@@ -207,6 +216,8 @@ step() {
     [ $rested_at -ge $due ] || due=$rested_at
   fi
   [ -z "$well" ] || chore latency $((slow * 300))
+  # A log file shows each reload. Without one, only hatui can tell that the peers have new timers.
+  [ -z "$is_doubted" ] || { is_doubted=; [ -n "$log" ] || compare_timers; }
   chore units $((slow * 6000))
   for name in policies snapshots next_kernel; do chore $name $((slow * 600)); done
   machine

@@ -83,7 +83,7 @@ pub(super) fn quorum_ignored(nodes: usize, fences_first: bool, needs_two_node: b
     };
     let unset = fix!["while Corosync has quorum: ", Fix::unset_option("no-quorum-policy")];
     if needs_two_node {
-        problem.help(Fix::advice(super::quorum::SET_TWO_NODE)).help(unset).completable()
+        problem.help(super::quorum::set_two_node()).help(unset).completable()
     } else {
         problem.help(unset)
     }

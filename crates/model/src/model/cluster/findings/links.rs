@@ -1,5 +1,6 @@
-//! Corosync links: down, disputed, slow, or with timers that do not fit the token.
+//! Corosync links: down, disputed, slow, or with timers that do not fit the token or differ between the nodes.
 
+use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
@@ -12,7 +13,7 @@ use crate::model::reports::observation::TotemTimers;
 use crate::model::reports::view::View;
 use crate::model::state::{LinkRow, NodeConnection};
 use crate::model::tools::corosync::LinkState;
-use crate::model::values::fixes::{Fix, argv, fix};
+use crate::model::values::fixes::{Fix, fix};
 use crate::model::values::ids::NodeName;
 use crate::model::values::text::Text;
 use crate::wire::NodeKey;
@@ -201,9 +202,7 @@ pub(super) fn timers(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         return Vec::new();
     }
     for (_, view) in context.fresh(Feed::Corosync) {
-        let (Some(node), Some(TotemTimers { token, ping_timeout: Some(ping), .. })) = (view.name(), view.timers) else {
-            continue;
-        };
+        let Some(TotemTimers { token, ping_timeout: Some(ping), .. }) = view.timers else { continue };
         if ping * 4 > token * 3 {
             let (ping, token) = (ping.as_millis(), token.as_millis());
             let title = format!("knet's ping timeout of {ping} ms does not fit the token timeout of {token} ms");
@@ -213,11 +212,39 @@ pub(super) fn timers(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 )
                 .help(fix![
                     "a reload keeps the timers of the token before it, so reload again: ",
-                    Fix::at_prompt(node, argv!["corosync-cfgtool", "-R"])
+                    Fix::reload_corosync()
                 ])
                 .help(Fix::advice("if corosync.conf sets knet_ping_timeout, first make that half of the token"));
             return vec![raise(finding)];
         }
+    }
+    Vec::new()
+}
+
+/// Nodes that run with different timers. Each node applies its own, and Corosync does not compare them.
+pub(super) fn timers_differ(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let (mut tokens, mut consensuses) = (Vec::new(), Vec::new());
+    for (key, view) in context.fresh(Feed::Corosync) {
+        // The timers of a Corosync that has ended are not in force.
+        if let Some(timers) = view.timers.filter(|_| view.runs_corosync() == Some(true)) {
+            tokens.push((key, timers.token));
+            consensuses.extend(timers.consensus.map(|consensus| (key, consensus)));
+        }
+    }
+    for (name, values) in [("token", tokens), ("consensus", consensuses)] {
+        let different: BTreeSet<Duration> = values.iter().map(|(_, value)| *value).collect();
+        if different.len() < 2 {
+            continue;
+        }
+        let each: Vec<String> = different.iter().map(|value| format!("{} ms", value.as_millis())).collect();
+        let title = format!("Corosync runs with different {name} timeouts: {}", list(&each));
+        let mut finding = warning(Rule::TimersDiffer, Topic::Cluster, title)
+            .meaning("The node with the shortest timeout gives up a slow peer first, and can get it fenced")
+            .help(fix!["put the right timeout into each corosync.conf, then twice: ", Fix::reload_corosync()]);
+        for (key, value) in values {
+            finding = finding.evidence(key, context.now, format!("{name} in force: {} ms", value.as_millis()));
+        }
+        return vec![raise(finding)];
     }
     Vec::new()
 }

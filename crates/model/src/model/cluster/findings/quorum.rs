@@ -18,13 +18,15 @@ use crate::model::state::Partition;
 use crate::model::tools::corosync::{QuorumStatus, Voter};
 use crate::model::tools::pacemaker::resource::{Item, Primitive, Role};
 use crate::model::tools::pacemaker::status::Dc;
-use crate::model::values::fixes::{Fix, Premise, Remedy, argv, fix};
+use crate::model::values::fixes::{Fix, Premise, Remedy, fix};
 use crate::model::values::ids::{NodeName, ResourceId, RingId};
 use crate::wire::NodeKey;
 
-pub(super) const SET_TWO_NODE: &str = "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R";
-
 pub(super) const COPY_COROSYNC_FILES: &str = "copy the right corosync.conf and authkey to /etc/corosync of all nodes; restart Corosync where it runs with other ones";
+
+pub(super) fn set_two_node() -> Fix {
+    fix!["set two_node: 1 in corosync.conf on both nodes, then: ", Fix::reload_corosync()]
+}
 
 /// A cluster split: nodes in different memberships.
 pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -265,7 +267,7 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     vec![raise(if missing || has_left {
         problem.help(regain_votes(context))
     } else if expected == 2 && is_pair {
-        problem.help(Fix::advice(SET_TWO_NODE)).completable()
+        problem.help(set_two_node()).completable()
     } else {
         problem.help(Fix::advice("add a node or a quorum device, or give all nodes the same votes"))
     })]
@@ -300,7 +302,7 @@ fn drop_votes(context: &RuleContext<'_>) -> Fix {
         [] => "all nodes run, but Corosync expects more votes. Compare the node list and expected_votes in corosync.conf with them".to_owned(),
         names => format!("corosync.conf gives a vote to {}. Start Corosync there; or if it is switched off for good, remove it from that file on all nodes", list(names)),
     };
-    fix![advice, ", then reload it: ", argv!["corosync-cfgtool", "-R"]]
+    fix![advice, ", then reload it: ", Fix::reload_corosync()]
 }
 
 /// A quorum device that gives no vote, to all nodes or to some. In a split it rightly gives none to the losing side.
@@ -333,7 +335,7 @@ pub(super) fn without_two_node(has_watchdog: bool) -> Finding {
     if has_watchdog {
         problem.help(Fix::advice("add a quorum device"))
     } else {
-        problem.help(Fix::advice(SET_TWO_NODE)).completable()
+        problem.help(set_two_node()).completable()
     }
 }
 

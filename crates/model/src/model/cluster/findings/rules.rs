@@ -137,6 +137,7 @@ rules! {
     LinkDown             "link-down"              Links    0     -        -     -        Passing Corosync -      -        -        -         With(Rule::LinksDown);
     LinkDisputed         "link-disputed"          Links    3     -        -     -        -       -        -      -        -        -         Own(links::disputed);
     LinkSlow             "link-slow"              Links    0     -        -     -        -       -        -      -        -        NoJoin    Own(links::slow);
+    TimersDiffer         "timers-differ"          Links    10    -        -     -        -       -        -      -        -        -         Own(links::timers_differ);
     LinkTimers           "link-timers"            Links    0     -        -     -        -       -        -      -        -        -         Own(links::timers);
     QdeviceNoVote        "qdevice-no-vote"        Quorum   case  -        -     Failover Node    Qdevice  -      -        -        -         Own(quorum::silent_qdevice);
     QuorumFragile        "quorum-fragile"         Quorum   0     -        -     Failover Count   -        -      -        -        -         Own(quorum::fragile);

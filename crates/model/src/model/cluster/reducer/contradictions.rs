@@ -27,7 +27,10 @@ impl Cluster {
             let drbd_lost = lost.filter(|_| view.drbd_mode == Some(DrbdMode::Polled));
             let votes = view.votes_refuted_since().max(self.votes_doubted_since(view));
             for (feed, since) in [
-                (Feed::Corosync, votes.max(self.links_doubted_since(view)).max(lost)),
+                (
+                    Feed::Corosync,
+                    votes.max(self.links_doubted_since(view)).max(self.timers_doubted_since(view)).max(lost),
+                ),
                 (Feed::Pacemaker, view.status_contradicted_since().max(self.overtaken_since(node, view, now))),
                 (Feed::Drbd, view.roles_contradicted_since().max(drbd_lost)),
             ] {
@@ -91,6 +94,12 @@ impl Cluster {
             .filter_map(|other| Some(other.links.as_ref()?.since))
             .max()
             .filter(|at| view.is_after_answer(*at, Feed::Corosync))
+    }
+
+    /// When a peer has reported new timers, which this node has not. Without a log file, its watcher does not notice a reload.
+    fn timers_doubted_since(&self, view: &View) -> Option<Stamp> {
+        let others = self.views.values().filter(|other| view.timers.is_some() && other.timers != view.timers);
+        others.filter_map(|other| other.timers_changed_at).max().filter(|at| view.is_after_answer(*at, Feed::Corosync))
     }
 
     /// Whether Pacemaker has reported other members than the votes that are shown, and Corosync has not answered since.

@@ -1,6 +1,6 @@
 //! The fixes that findings, `why`, previews and the plan of an adopted cluster share.
 
-use super::{Fix, FixPart, Remedy, argv, fix, shell};
+use super::{Fix, FixPart, Premise, Remedy, argv, fix, shell};
 use crate::model::values::ids::{NodeName, ResourceId};
 use crate::wire::Argv;
 
@@ -69,6 +69,11 @@ impl Fix {
 
     pub(crate) fn unset_option(name: &str) -> Self {
         Self::edit(argv!["property", "unset", name], argv!["crm_attribute", "-n", name, "-D"])
+    }
+
+    /// The only way to advise a reload, so that each such advice has its premise. One node makes all members reload.
+    pub fn reload_corosync() -> Self {
+        Self::from(argv!["corosync-cfgtool", "-R"]).assuming(Premise::ReloadIsSafe)
     }
 
     pub(crate) fn repair_qdevice() -> Self {

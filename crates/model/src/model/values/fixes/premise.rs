@@ -17,6 +17,9 @@ pub(crate) enum Premise {
     PeerGetsFenced,
     /// No failed stop stands, for which its node would be fenced.
     NoStopHasFailed,
+    /// A reload takes all that is on disk. So the running members have equal `corosync.conf`, equal keys where they use one, and
+    /// each name in that file resolves.
+    ReloadIsSafe,
     /// The plug or the address of the device selects a machine other than that of the node.
     PlugIsWrong {
         device: ResourceId,
@@ -35,6 +38,9 @@ impl Premise {
             Self::FencingFails(_) => "if fencing fails, ".to_owned(),
             Self::PeerGetsFenced => "if the cluster fences the peer: ".to_owned(),
             Self::NoStopHasFailed => "if no stop has failed: ".to_owned(),
+            Self::ReloadIsSafe => {
+                "only if all nodes have the same corosync.conf and authkey, and resolve its names: ".to_owned()
+            }
             Self::PlugIsWrong { .. } => "if it selects another machine, ".to_owned(),
         }
     }
