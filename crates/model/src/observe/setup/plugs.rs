@@ -131,6 +131,18 @@ impl<'c> DeviceReader<'c> {
         all
     }
 
+    /// Levels can keep a device to one node, whatever its `pcmk_host_check` is.
+    fn flaw(&self, device: &FenceDevice, registered: &RegisteredDevice<'_>, node: &NodeName) -> Option<CallFlaw> {
+        let others = || members(self.cib).filter(|other| other != node);
+        let is_used_for =
+            |target: NodeName| self.fencing.fence_methods(&target).iter().any(|(_, devices)| devices.contains(&device));
+        let is_only_for_self = others().all(|other| device.banned.contains(&other));
+        match registered.flaw_of_host_check(node, is_only_for_self) {
+            Some(flaw) if others().any(is_used_for) => Some(flaw),
+            _ => registered.flaw(node),
+        }
+    }
+
     fn was_refuted(&self, device: &FenceDevice, node: &NodeName) -> bool {
         self.refuted.iter().any(|own| own.node.eq_ignore_ascii_case(node) && own.device == device.id.as_str())
     }
@@ -143,7 +155,7 @@ impl<'c> DeviceReader<'c> {
             node: node.clone(),
             plugs: plugs.split(',').filter(|plug| !plug.is_empty()).map(str::to_owned).collect(),
             uses_plug: registered.uses_plug(),
-            flaw: registered.flaw(node),
+            flaw: self.flaw(device, &registered, node),
             has_host: HOST_PARAMETERS.iter().any(|name| element.parameter(name).is_some()),
             address: address_of(element),
             plug_name: plug_name(element, &registered),

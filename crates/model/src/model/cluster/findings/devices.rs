@@ -122,6 +122,11 @@ fn flaw_problem(target: &DeviceTarget) -> Option<Finding> {
             "Pacemaker passes {} to the agent, so a fencing of {node} can hit another machine",
             own.value
         )),
+        CallFlaw::AnyNode { is_only_for_self: true, .. } => warning(Rule::FencePlugConflict, topic(id, node), title)
+            .meaning(format!("If {node} has to fence itself, it can switch off another node instead")),
+        CallFlaw::AnyNode { .. } => critical(Rule::FencePlugConflict, topic(id, node), title).meaning(format!(
+            "A fencing of {node} can switch off another node, and {node} then counts as off while it runs"
+        )),
         CallFlaw::Ambiguous { .. } => warning(Rule::FencePlugConflict, topic(id, node), title)
             .meaning("Pacemaker adds the node's name as a second plug, and the agent takes whichever comes last"),
         CallFlaw::Shared { .. } => warning(Rule::FencePlugConflict, topic(id, node), title)

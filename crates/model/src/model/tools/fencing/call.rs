@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::host_map::HostMap;
 use crate::model::tools::cib::{CibElement, CibSetting, SetKind, is_true};
-use crate::model::tools::known_agents::{FencePlug, FenceTraits, KnownFenceAgent};
+use crate::model::tools::known_agents::{FencePlug, FenceSwitch, FenceTraits, KnownFenceAgent};
 use crate::model::values::version::Version;
 
 pub const HOST_ARGUMENT: &str = "pcmk_host_argument";
@@ -78,6 +78,14 @@ pub enum CallFlaw {
     TwoPlugs { plug: String, port: String },
     /// The fencer passes the device's own plug in place of that of `pcmk_host_map`, or beside it.
     AgainstMap { own: FixedPlug, mapped: String },
+    /// The device switches one machine, and its `pcmk_host_check` makes the fencer use it for other nodes too.
+    AnyNode {
+        check: String,
+        /// The one node that the device names.
+        meant_for: Option<String>,
+        /// Whether bans keep all other nodes from it, so that only a node that fences itself would use it.
+        is_only_for_self: bool,
+    },
 }
 
 /// A plug among the parameters of a device.
@@ -218,6 +226,21 @@ impl<'a> RegisteredDevice<'a> {
         differs.then(|| CallFlaw::Ambiguous { own, is_meant_for_node: self.named_nodes().len() == 1 })
     }
 
+    /// The flaw of a device that the fencer may use for this node and for another one.
+    pub(crate) fn flaw_of_host_check(&self, node: &str, is_only_for_self: bool) -> Option<CallFlaw> {
+        // With `status`, the fencer asks the agent about the node, and the agent answers for its own machine.
+        let is_blind = |check: &&str| ["none", "status"].iter().any(|blind| check.eq_ignore_ascii_case(blind));
+        let check = self.parameter("pcmk_host_check").filter(is_blind)?;
+        let is_board = FenceTraits::of(self.agent).switches == FenceSwitch::Board;
+        let has_one_machine = if self.uses_plug() { self.fixed_plug().is_some() } else { is_board };
+        // With another host argument, the map gives something else, such as an address.
+        let gets_only_plug = self.call(node).host_argument.is_none_or(|name| PLUG_NAMES.contains(&name.as_str()));
+        let meant_for = <[String; 1]>::try_from(self.named_nodes()).ok().map(|[only]| only);
+        let is_meant = meant_for.as_ref().is_some_and(|own| own.eq_ignore_ascii_case(node));
+        let is_flawed = self.agent.starts_with("fence_") && has_one_machine && gets_only_plug && !is_meant;
+        is_flawed.then(|| CallFlaw::AnyNode { check: check.to_owned(), meant_for, is_only_for_self })
+    }
+
     /// The `pcmk_host_argument` without which some version of Pacemaker would pass the node's name beside the device's own plug.
     pub fn missing_host_argument(&self, node: &str) -> Option<&'static str> {
         let own = self.fixed_plug().filter(|own| self.uses_plug() && own.value != node)?;
@@ -298,9 +321,30 @@ mod tests {
                 Some(CallFlaw::Shared { .. }) => "shared",
                 Some(CallFlaw::TwoPlugs { .. }) => "two",
                 Some(CallFlaw::AgainstMap { .. }) => "map",
+                Some(CallFlaw::AnyNode { .. }) => "any",
                 None => "",
             };
             assert_eq!(found, expected, "{agent} {parameters} {fencer:?}");
+        }
+    }
+
+    #[test]
+    fn only_one_machine_for_any_node_is_a_flaw_of_the_host_check() {
+        for (agent, parameters, is_flawed) in [
+            ("fence_apc", "port=7 pcmk_host_check=none", true),
+            ("fence_apc", "port=7 pcmk_host_check=status pcmk_host_list=b", true),
+            ("fence_ipmilan", "ip=board pcmk_host_check=none pcmk_host_list=b", true),
+            ("fence_apc", "port=7 pcmk_host_check=none pcmk_host_list=a", false),
+            ("fence_apc", "port=7 pcmk_host_check=static-list pcmk_host_list=b", false),
+            ("fence_apc", "pcmk_host_check=none pcmk_host_map=a:7;b:8", false),
+            ("fence_ipmilan", "pcmk_host_check=none pcmk_host_argument=ip pcmk_host_map=a:left;b:right", false),
+            ("fence_sbd", "pcmk_host_check=none", false),
+        ] {
+            assert_eq!(
+                device(agent, parameters, OLD).flaw_of_host_check("a", false).is_some(),
+                is_flawed,
+                "{parameters}"
+            );
         }
     }
 

@@ -218,6 +218,9 @@ impl DeviceTarget {
             CallFlaw::Shared { own } => {
                 format!("has {}={} for all its nodes, so it may switch another machine", own.name, own.value)
             }
+            CallFlaw::AnyNode { check, .. } => {
+                format!("switches one machine, but pcmk_host_check={check} uses it for any node")
+            }
             CallFlaw::TwoPlugs { plug, port } => {
                 format!("has plug={plug} and port={port}, so it may fail or switch another machine")
             }
@@ -235,6 +238,11 @@ impl DeviceTarget {
             CallFlaw::Ambiguous { own, .. } | CallFlaw::Shared { own } => {
                 Fix::advice(format!("give {} the plug of each node in pcmk_host_map, and remove {}", self.id, own.name))
             }
+            CallFlaw::AnyNode { meant_for: Some(_), .. } => update("pcmk_host_check=static-list".to_owned()),
+            CallFlaw::AnyNode { meant_for: None, .. } => Fix::advice(format!(
+                "set pcmk_host_list of {} to the one node that it switches, and pcmk_host_check to static-list",
+                self.id
+            )),
             CallFlaw::TwoPlugs { .. } => Fix::advice(format!(
                 "remove the wrong one from {}, and set {HOST_ARGUMENT} to the name of the other",
                 self.id

@@ -56,7 +56,7 @@ agents! {
     Lvm               "heartbeat" "LVM"                VolumeGroup Device -            -         -           LVM_CLONE       -;
     Iscsi             "heartbeat" "iscsi"              Disk        Any    -            -         -           -               -;
     Crypt             "heartbeat" "crypt"              Disk        Any    -            -         -           CRYPT_CLONE     -;
-    Raid1             "heartbeat" "Raid1"              Disk        Any    -            -         -           RAID_CLONE      -;
+    Raid1             "heartbeat" "Raid1"              Disk        Any    -            -         -           RAID_CLONE      RAID;
     Mdraid            "heartbeat" "mdraid"             Disk        Any    -            -         -           MDRAID_CLONE    MDRAID;
     Rbd               "ceph"      "rbd"                Disk        Any    -            -         -           -               -;
     Symlink           "heartbeat" "symlink"            Link        -      -            -         -           -               -;

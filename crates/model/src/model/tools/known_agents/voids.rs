@@ -1,7 +1,7 @@
 //! The column `voids`: the values of parameters that an agent accepts, and with which it no longer keeps a guarantee.
 //!
 //! A value that is right for some set-ups has no entry, unless the configuration shows which one this is. `Raid1`, for example,
-//! needs `force_clones` for a clustered array too.
+//! needs `force_clones` for a clustered array too, but such an array needs DLM.
 
 pub(crate) struct UnsafeValue {
     pub(crate) parameter: &'static str,
@@ -27,6 +27,8 @@ pub(crate) enum ValueTest {
 pub(crate) enum ValueMatters {
     Always,
     InClone,
+    /// In a clone, unless the cluster runs DLM.
+    InCloneWithoutLocks,
     /// Unless the fencer turns the node off instead.
     ForReboot,
     /// Unless each level with this device has another one, as for a machine that can be on one of several hosts.
@@ -66,6 +68,8 @@ pub(super) const MDRAID: &[UnsafeValue] = &[UnsafeValue {
     matters: ValueMatters::InClone,
     harm: "several nodes can assemble one array, and corrupt it",
 }];
+
+pub(super) const RAID: &[UnsafeValue] = &[UnsafeValue { matters: ValueMatters::InCloneWithoutLocks, ..MDRAID[0] }];
 
 pub(super) const DOMAIN: &[UnsafeValue] = &[UnsafeValue {
     parameter: "force_stop",

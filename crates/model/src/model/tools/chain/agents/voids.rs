@@ -55,6 +55,10 @@ fn matters(primitive: CibElement<'_>, condition: ValueMatters) -> bool {
     match condition {
         ValueMatters::Always => true,
         ValueMatters::InClone => is_cloned(primitive),
+        ValueMatters::InCloneWithoutLocks => {
+            let mut resources = primitive.section("resources").into_iter().flat_map(CibElement::resources);
+            is_cloned(primitive) && !resources.any(|other| other.known_agent() == Some(KnownAgent::Controld))
+        }
         ValueMatters::ForReboot => {
             primitive.option("stonith-action").is_none_or(|action| action == "reboot")
                 && primitive.parameter("pcmk_reboot_action").is_none_or(|action| action == "reboot")
