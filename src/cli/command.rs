@@ -267,7 +267,7 @@ pub enum CliCommand {
     CorosyncConf(MachineDemo),
     /// Change the token timeout without a restart; also `corosync token`.
     ///
-    /// hatui edits corosync.conf on all nodes, reloads it, and checks each node. After a failure it restores the files. This needs
+    /// hatui compares the files and keys of all nodes, edits corosync.conf, and reloads it. After a failure it restores what it wrote. This needs
     /// root on the nodes.
     Token(TokenArgs),
     /// Copy a DRBD resource to a blank disk; also `drbd replace-disk`.

@@ -81,9 +81,9 @@ pub struct RebuildArgs {
     /// Node whose machine is new.
     #[arg(value_name = "NODE")]
     pub(crate) name: String,
-    /// State gone:NODE, or accept untested-fencing.
+    /// State gone:NODE, untested-fencing or beside-run:ID.
     ///
-    /// The first says that the old machine is gone for good. For both, repeat the option, use a comma, or put them in one pair of quotes.
+    /// The first says that the old machine is gone for good; a refusal names the others. For several, repeat the option, use a comma, or put them in one pair of quotes.
     #[arg(long, value_name = "NAME", value_delimiter = ',')]
     pub(crate) confirm: Vec<String>,
     /// Erase a disk that is not blank; the refusal has the value.

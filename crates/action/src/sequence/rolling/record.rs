@@ -344,7 +344,7 @@ mod tests {
 
     #[test]
     #[expect(clippy::disallowed_methods, reason = "it gives the node the files of the release")]
-    fn runs_that_releases_0_6_to_0_8_have_stopped_are_read_whole_from_their_files() {
+    fn runs_that_releases_0_6_to_0_10_have_stopped_are_read_whole_from_their_files() {
         if !hatui_test_harness::require_linux() {
             return;
         }
@@ -354,6 +354,8 @@ mod tests {
             ("01fcd7b/rolling/ha-node-2", NodeStage::Taken, 100),
             ("32c340b/rolling/ha-node-2", NodeStage::Taken, 100),
             ("3ef75f3/rolling/ha-node-1", NodeStage::Taken, 100),
+            ("7e9c240/rolling/ha-node-2", NodeStage::Done, 0),
+            ("7e9c240/rolling/ha-node-1", NodeStage::Taken, 100),
         ] {
             let folder = TempFolder::new("rolling-released");
             let files = format!("{released}/{node}");
@@ -363,6 +365,8 @@ mod tests {
             let record = call(&folder, &NodeCall::Read).unwrap();
             let reported = RollingRecord::parse(&std::fs::read(format!("{files}.report")).unwrap()).unwrap();
             assert_eq!((record.stage, record.command), (stage, CommandState::Exited(code)));
+            let soak = node.starts_with("7e9c240").then_some(Duration::from_secs(10));
+            assert_eq!(record.order.as_ref().unwrap().order.limits.soak, soak);
             assert_eq!(
                 (&record.order, record.driver, record.output),
                 (&reported.order, reported.driver, reported.output)

@@ -193,7 +193,7 @@ impl CorosyncConf {
 
     /// The default depends on the version of Corosync, so only a setting rules the key out.
     pub(super) fn may_use_key(&self) -> bool {
-        self.option("crypto_hash") != "none" && self.option("secauth") != "off"
+        self.uses_key() || (self.option("crypto_hash") != "none" && self.option("secauth") != "off")
     }
 
     /// The names of the nodes.
