@@ -353,7 +353,7 @@ fn wake_repeats_the_units_only_if_the_timers_have_changed() {
     watcher.nth("latency", 1);
     watcher.send("w");
     until("a look at the timers", || {
-        node.calls("corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus") == 1
+        node.calls("corosync-cmapctl -g_runtime.config.totem.token_runtime.config.totem.consensus") == 1
     });
     watcher.wait_for_beats(1);
     assert_eq!(node.calls("corosync -v"), 1);
