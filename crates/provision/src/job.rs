@@ -202,7 +202,8 @@ pub fn step_argv(description: &str, job: &Job) -> Option<Argv> {
             .args([format!("{:o}", folder_rights.mode), folder_rights.owner.clone()]),
         Job::Remove(paths) => program.arg("remove").args(paths.iter().cloned()),
         Job::Await(limit, argv) => {
-            program.args(["await", &limit.as_secs().to_string()]).args(argv.as_slice().iter().cloned())
+            let verb = if job.awaits_resync() { "watch" } else { "await" };
+            program.args([verb, &limit.as_secs().to_string()]).args(argv.as_slice().iter().cloned())
         }
         Job::Connect => return None,
     })

@@ -31,7 +31,8 @@
 //!   only draw them.
 //! - **The confirmed plan is the limit.** What a step destroys is derived from its job (`effect.rs`). A later plan of
 //!   the run may add nothing of that kind, and no downtime (`apply/consent.rs`).
-//! - **On a machine** one step runs at a time, through `step.sh`, and to its end even if hatui is killed.
+//! - **On a machine** one step runs at a time, through `step.sh`, and to its end even if hatui is killed. Only the wait for a resync
+//!   runs beside others.
 //! - **Disks** are written by `Job::Erase` only. One that is not blank needs a permission that names its content
 //!   (`erase.rs`).
 //! - **Read-only** is decided where the machines are opened (`runtime/provision/access.rs`).

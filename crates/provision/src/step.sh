@@ -1,5 +1,5 @@
 # Does one step of `hatui provision`: hatui-step WORDS VERB ARGUMENT... Its input follows it; HATUI_INPUT is the size in bytes.
-# One step runs at a time. It runs to its end if the connection is lost, because half a step is worse than a late one; until
+# One step runs at a time, apart from the verb `watch`. It runs to its end if the connection is lost, because half a step is worse than a late one; until
 # then `step` in its folder tells what it is. Exit code: that of the command, 74 if the input is incomplete (nothing was done),
 # 75 if another step runs, 76 if the disk is not as it was planned.
 
@@ -67,10 +67,12 @@ run() { "$@"; }
 {
   set -u
   umask 022
-  trap '' HUP
   words=$1 verb=$2 length=${HATUI_INPUT-}
   shift 2
   unset HATUI_INPUT
+  # A resync can take days, and the wait for it must keep no other repair from this machine.
+  if [ "$verb" = watch ]; then await "$@" </dev/null; exit; fi
+  trap '' HUP
   case $verb in run|write|carry|remove|install|erase|await) ;; *) exit 64 ;; esac
   mkdir -p -m 700 "$folder" && exec 9>>"$folder/lock" || exit 74
   flock -w 10 9 || { echo "another step runs: $(cat "$folder/step")" >&2; exit 75; }

@@ -129,7 +129,7 @@ impl RepairRun {
     /// Takes or releases the lock for a step. The error says why the step must not run.
     pub(super) async fn before(&self, step: &Step) -> Result<(), String> {
         let mut progress = self.progress.lock().await;
-        if step.awaits_resync() {
+        if step.job.awaits_resync() {
             // A resync can take hours, in which another disk can fail.
             self.release(&mut progress).await;
         } else if step.is_change() && !progress.is_on_way_back {

@@ -170,14 +170,19 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
 /// Adds the step that waits until a copy of this many bytes is UpToDate.
 pub(super) fn await_resync(planner: &mut Planner<'_>, node_index: usize, name: &str, size: u64) -> usize {
     let seconds = 10 + size / RESYNC_RATE;
-    let job = Job::Await(Duration::from_secs(seconds * 30), Argv::new("sh").args(["-c", IS_SYNCED, "synced", name]));
+    let job = Job::resync_wait(name, Duration::from_secs(seconds * 30));
     planner.step(MachineId::Node(node_index), format!("wait for the resync of {name}"), job, seconds)
 }
 
-impl super::Step {
-    /// Whether it is the wait of [`await_resync`].
+impl Job {
+    /// Waits until the local copy of a DRBD resource is UpToDate.
+    pub fn resync_wait(name: &str, limit: Duration) -> Self {
+        Self::Await(limit, Argv::new("sh").args(["-c", IS_SYNCED, "synced", name]))
+    }
+
+    /// Whether it is a [`Self::resync_wait`].
     pub fn awaits_resync(&self) -> bool {
-        matches!(&self.job, Job::Await(_, argv) if argv.arguments().iter().any(|argument| argument == IS_SYNCED))
+        matches!(self, Self::Await(_, argv) if argv.arguments().iter().any(|argument| argument == IS_SYNCED))
     }
 }
 

@@ -144,6 +144,21 @@ fn a_step_continues_without_its_connection_and_the_next_one_waits() {
 }
 
 #[test]
+fn wait_for_a_resync_keeps_no_step_from_its_machine() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let resync = &Job::resync_wait("store", Duration::from_mins(5));
+    sandbox.shell(
+        "cd /usr/sbin; rm -f drbdadm; echo '#!/bin/sh\ntouch /run/asked; cat /run/state' >drbdadm; chmod 755 drbdadm; echo Inconsistent >/run/state",
+    );
+    let mut waiting = sandbox.spawn(&argv_with_input_size(resync, 0), b"");
+    hatui_test_harness::wait_until("the wait has begun", || sandbox.shell("ls /run").contains("asked"));
+
+    assert_eq!(sandbox.facts().busy, None);
+    assert_eq!(sandbox.step(&write("/run/state", 0o644), "UpToDate/UpToDate\n"), DONE);
+    assert!(waiting.wait().unwrap().success());
+}
+
+#[test]
 fn only_the_planned_disk_is_written() {
     let Some(sandbox) = Sandbox::start() else { return };
     let Some(path) = sandbox.disk() else { return };

@@ -70,7 +70,7 @@ impl SimulatedMachines {
 
     fn run_verb(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
         let Some((verb, args)) = args.split_first() else { return CommandOutput::failed(64, "") };
-        if self.machines[at].is_foreign && verb != "await" {
+        if self.machines[at].is_foreign && !["await", "watch"].contains(&verb.as_str()) {
             let what = format!("{}: `{verb} {}` in a cluster of someone else", self.machines[at].name, args.join(" "));
             self.record_violation(4, what);
         }
@@ -97,7 +97,7 @@ impl SimulatedMachines {
                 }
                 CommandOutput::ok("", 1)
             }
-            ("await", [limit, command @ ..]) => self.repeat(at, limit, command),
+            ("await" | "watch", [limit, command @ ..]) => self.repeat(at, limit, command),
             _ => CommandOutput::failed(64, format!("hatui-step: {verb} with {} arguments\n", args.len())),
         }
     }
