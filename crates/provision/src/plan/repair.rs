@@ -33,7 +33,8 @@ impl Repair {
     pub fn after_failure(&self, facts: &Facts, steps: &[EndedStep]) -> Option<Self> {
         match self {
             Self::Token(change) => TokenRestore::after(change, facts, steps).map(Self::RestoreToken),
-            Self::Node(_) => DeviceSighting::after(steps.last()?).map(Self::NoteDevice),
+            // A step on the other machine can end after the one that has failed.
+            Self::Node(_) => steps.iter().rev().find_map(DeviceSighting::after).map(Self::NoteDevice),
             Self::RestoreToken(_) | Self::Disk(_) | Self::NoteDevice(_) => None,
         }
     }

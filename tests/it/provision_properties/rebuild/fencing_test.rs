@@ -92,6 +92,8 @@ fn device_that_switches_another_machine_is_refuted_for_all_workstations() {
         let facts = deployment.read();
         assert!(matches!(deployment.apply(None), End::Failed(_)));
 
+        // A step on the other machine has ended later.
+        deployment.ended_steps.push(deployment.ended_steps[0].clone());
         let next = Repair::Node(confirmed(SECOND)).after_failure(&facts, &deployment.ended_steps).unwrap();
         deployment.task = Task::Repair(next);
         assert_eq!(deployment.apply(None), End::Done);
