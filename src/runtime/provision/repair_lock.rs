@@ -16,7 +16,7 @@ pub(super) trait MarkWriter {
 enum Holding {
     No,
     Yes,
-    /// The result of the write is unknown, and an urgent repair has gone on without it.
+    /// The write has failed, or its result is unknown. Only an urgent repair goes on.
     Perhaps,
     /// Someone has removed it, or has taken it over.
     Lost,
@@ -47,8 +47,11 @@ impl RepairLock {
 
     /// The error says why the repair must not go on.
     pub(super) async fn take(&mut self, writer: &impl MarkWriter) -> Result<(), String> {
+        let is_urgent = self.mark.kind.is_some_and(RunKind::is_urgent);
         match self.holding {
-            Holding::Yes | Holding::Perhaps => return Ok(()),
+            Holding::Yes => return Ok(()),
+            Holding::Perhaps if is_urgent => return Ok(()),
+            Holding::Perhaps => return Err("the lock of the run was not written".to_owned()),
             Holding::Lost => return Err("someone has removed the lock of this run, or has taken it over".to_owned()),
             Holding::No => {}
         }
@@ -69,7 +72,7 @@ impl RepairLock {
             return Err("another run has begun; hatui status names it".to_owned());
         }
         self.holding = if exit.success() { Holding::Yes } else { Holding::Perhaps };
-        if exit.success() || self.mark.kind.is_some_and(RunKind::is_urgent) {
+        if exit.success() || is_urgent {
             return Ok(());
         }
         Err(format!("the lock of the run cannot be written: {exit}"))
@@ -192,7 +195,10 @@ mod tests {
     async fn lock_that_cannot_be_written_stops_only_a_repair_that_can_wait() {
         let pair = Pair::new();
         pair.0.lock().unwrap().cut_power(HandMade::NODES[0]);
-        assert!(lock(RunKind::Token, "a-1", None).take(&pair).await.is_err());
+        let mut token = lock(RunKind::Token, "a-1", None);
+        for step in ["on the first node", "on the second one"] {
+            assert!(token.take(&pair).await.is_err(), "{step}");
+        }
         assert_eq!(lock(RunKind::Disk, "a-2", None).take(&pair).await, Ok(()));
     }
 }
