@@ -1,14 +1,12 @@
 //! The test of a fence device that has passed in this rebuild, so that the next attempt need not shut the machine down again.
 //!
-//! It is an attribute of the node. Its value is a checksum of the machine's identity and of the device's call, so it ends with either.
-
-use core::time::Duration;
+//! It is an attribute of the node. Its value is a checksum of the machine's identity and of the device's parameters, so it ends with either.
+//! Secrets are left out: a password could be guessed from the checksum, and it selects no machine.
 
 use super::Pair;
 use crate::model::argv;
-use crate::model::tools::cib::CibElement;
-use crate::model::tools::fencing::evidence::{DeviceTarget, SwitchOrder};
-use crate::observe::stored::switch_command;
+use crate::model::tools::cib::{CibElement, SetKind};
+use crate::model::tools::fencing::evidence::DeviceTarget;
 use crate::plan::Planner;
 use crate::wire::sha256_hex;
 use crate::{Input, Job};
@@ -22,9 +20,12 @@ fn value(pair: &Pair<'_>, device: &DeviceTarget) -> Option<String> {
     if machine.id.is_empty() && machine.uuid.is_none() {
         return None;
     }
-    let call = switch_command(pair.cib.find(&device.id)?, &device.node, SwitchOrder::Check, Duration::ZERO)?;
-    let uuid = machine.uuid.as_deref().unwrap_or_default();
-    Some(format!("{:.16}", sha256_hex(format!("{} {uuid} {}", machine.id, call.payload()))))
+    let element = pair.cib.find(&device.id)?;
+    let mut parts = vec![machine.id.as_str(), machine.uuid.as_deref().unwrap_or_default(), element.agent()];
+    for setting in element.usual_settings(SetKind::Instance) {
+        parts.extend([setting.name, setting.text().unwrap_or_default()]);
+    }
+    Some(format!("{:.16}", sha256_hex(parts.join("\n"))))
 }
 
 fn node_entry<'a>(pair: &Pair<'a>) -> Option<CibElement<'a>> {
