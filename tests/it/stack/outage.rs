@@ -206,3 +206,61 @@ async fn survivors_keep_starting_at_boot_if_the_dead_nodes_get_no_quorum() {
     let preview = enter(&mut session, "cluster survive ha-node-2 ha-node-3").await;
     assert!(preview.contains("record who has survived") && !preview.contains("systemctl disable"), "{preview}");
 }
+
+/// A pair in which the qdevice gives quorum to either node, with a service that needs no volume. Both are stopped, and ha-node-2
+/// has no power.
+async fn stopped_pair_without_its_second_node() -> Session {
+    let job = r#"<primitive id="job" class="ocf" provider="heartbeat" type="Dummy"/></resources>"#;
+    let pair = include_str!("../../../crates/sim/src/scenarios/two-nodes.toml").replace("</resources>", job);
+    let text = format!("rehearses_outage = true\n{}", pair.replace("two_node = true", "qdevice = true"));
+    let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    complete(&mut session, "cluster stop").await;
+    faults(&mut session, "B").await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn partial_start_disables_the_start_at_boot_while_the_absent_node_can_get_quorum() {
+    const START: &str = "cluster start ha-node-1";
+    let mut session = stopped_pair_without_its_second_node().await;
+    let preview = enter(&mut session, START).await;
+    assert_in_order(&preview, &["hatui-boot-off -v", "ha-node-1:corosync", "systemctl disable corosync", "outrank"]);
+    assert!(!preview.contains("systemctl enable"), "{preview}");
+    session.run_until_verdict(START).await;
+    assert!(session.app.session.live().option("hatui-boot-off").is_some(), "{}", shown(&session.app));
+    assert!(survived(&session).is_none());
+    assert_eq!(started_at_boot(&mut session, "a").await, [0; 0]);
+
+    faults(&mut session, "b").await;
+    // ha-node-2 gets quorum alone, and fences the other node.
+    pass(&mut session, 90).await;
+    let preview = enter(&mut session, "cluster start ha-node-1 ha-node-2").await;
+    assert_in_order(&preview, &["at boot again on ha-node-1", "systemctl enable corosync"]);
+    session.run_until_verdict("the start of both").await;
+    pass(&mut session, 5).await;
+    assert!(session.app.session.live().option("hatui-boot-off").is_none(), "{}", shown(&session.app));
+    assert_eq!(started_at_boot(&mut session, "ab").await, [0, 1]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn partial_start_is_undone_by_a_start_of_the_running_cluster() {
+    let mut session = stopped_pair_without_its_second_node().await;
+    enter(&mut session, "cluster start ha-node-1").await;
+    session.run_until_verdict("the start of one").await;
+    // ha-node-2 joins at its boot.
+    faults(&mut session, "b").await;
+    assert_in_order(&enter(&mut session, "cluster start").await, &["systemctl enable corosync", "hatui-boot-off -D"]);
+    complete(&mut session, "cluster start").await;
+    pass(&mut session, 5).await;
+    assert!(enter(&mut session, "cluster start").await.contains("nothing to do"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn partial_start_of_a_majority_and_start_of_all_leave_the_start_at_boot() {
+    let mut session = Session::start("outage").await;
+    complete(&mut session, "cluster stop").await;
+    for (start, step) in [("cluster start ha-node-1 ha-node-2", "outrank"), ("cluster start", "start pacemaker")] {
+        let preview = enter(&mut session, start).await;
+        assert!(preview.contains(step) && !preview.contains("at boot"), "{preview}");
+    }
+}

@@ -7,7 +7,7 @@ use super::transplant::{counterpart, is_equal, is_owner, plant};
 use crate::edit::apply::{self, Assignment, ConfigEdit, EditCommand, EditError, SettingTarget};
 use crate::model::tools::cib::{CibDocument, CibElement, CibRevision, parse_bool};
 use crate::model::tools::outage::stored::{STOP_MARK, STOP_OPTION};
-use crate::model::tools::outage::survival::SURVIVAL_OPTION;
+use crate::model::tools::outage::survival::{BOOT_OPTION, SURVIVAL_OPTION};
 use crate::model::tools::pacemaker::agents::Agents;
 use crate::model::tools::run_mark::RUN_MARK;
 use crate::model::{Fix, LeftoverKind, fix, shell};
@@ -15,12 +15,13 @@ use crate::situation::command::native::TARGET_ROLE;
 use crate::situation::remark::{Remark, RemarkLevel};
 
 /// The cluster options that Pacemaker and hatui set for themselves.
-const OWN_OPTIONS: [&str; 9] = [
+const OWN_OPTIONS: [&str; 10] = [
     "cluster-infrastructure",
     "cluster-name",
     "dc-version",
     "have-watchdog",
     "last-lrm-refresh",
+    BOOT_OPTION,
     RUN_MARK,
     STOP_MARK,
     STOP_OPTION,

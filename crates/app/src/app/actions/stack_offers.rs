@@ -3,7 +3,7 @@
 use crate::action::intent::Intent;
 use crate::app::App;
 use crate::model::tools::outage::stored::STOP_MARK;
-use crate::model::tools::outage::survival::SURVIVAL_OPTION;
+use crate::model::tools::outage::survival::{BOOT_OPTION, SURVIVAL_OPTION};
 use crate::session::actions::Offer;
 use crate::situation::{ResyncAtStop, StackTask};
 
@@ -25,7 +25,7 @@ impl App {
         };
         if !stopped.is_empty()
             || !is_serving
-            || [STOP_MARK, SURVIVAL_OPTION].iter().any(|name| cluster.option(name).is_some())
+            || [BOOT_OPTION, STOP_MARK, SURVIVAL_OPTION].iter().any(|name| cluster.option(name).is_some())
         {
             offer(StackTask::Start(Vec::new()), "with the newest copy, and without a fencing");
         }

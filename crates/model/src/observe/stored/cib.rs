@@ -9,7 +9,7 @@ use crate::model::tools::outage::stored::{
     AgentAttribute, FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
-use crate::model::tools::outage::survival::SURVIVAL_OPTION;
+use crate::model::tools::outage::survival::{BOOT_OPTION, SURVIVAL_OPTION, parse_disabled_units};
 use crate::model::tools::run_mark::RUN_MARK;
 use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Text};
 use crate::observe::dependencies::{Followers, followers};
@@ -19,8 +19,8 @@ use crate::observe::tickets;
 use crate::wire::Stamp;
 
 /// The cluster options that change without an operator's edit.
-const OWN_OPTIONS: [&str; 6] =
-    ["dc-version", "have-watchdog", "last-lrm-refresh", STOP_MARK, STOP_OPTION, SURVIVAL_OPTION];
+const OWN_OPTIONS: [&str; 7] =
+    ["dc-version", "have-watchdog", "last-lrm-refresh", BOOT_OPTION, STOP_MARK, STOP_OPTION, SURVIVAL_OPTION];
 
 /// Stands for the promotion score of an agent other than DRBD's.
 const SOME_PROMOTION_SCORE: usize = 100;
@@ -45,6 +45,7 @@ pub(super) fn read(document: &CibDocument, written: Option<Stamp>) -> Option<Sto
         members: members.map(|node| (NodeName::new(node.get("uname")), member(node))).collect(),
         stop: stop_marks(root),
         survival: survival::read(root, Some(version.admin_epoch)),
+        disabled_units: root.option(BOOT_OPTION).map(parse_disabled_units).unwrap_or_default(),
         is_in_maintenance: is_true(root.option("maintenance-mode")),
         ignores_quorum: root.option("no-quorum-policy") == Some("ignore"),
         fencing: fence_setup(root),

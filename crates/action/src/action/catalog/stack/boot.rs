@@ -1,4 +1,4 @@
-//! The start at boot of the nodes that have the CIB of `cluster survive`.
+//! The start at boot of the nodes that have the CIB of `cluster survive`, or of a start without some nodes.
 //!
 //! That CIB outranks all others. If the absent nodes can get quorum, they may run the services while these nodes are down in turn,
 //! and one that then joined at its boot would roll their configuration and data back. So the stack is disabled for as long as that
@@ -8,10 +8,14 @@
 
 use super::lineup::Lineup;
 use super::votes::OwnQuorum;
-use super::{PlanDraft, RemarkLevel, list, names};
-use crate::model::tools::outage::survival::{SURVIVAL_OPTION, StackUnits, Survival};
+use super::{PlanDraft, RemarkLevel, list, names, native};
+use crate::model::tools::outage::survival::{
+    BOOT_OPTION, DisabledUnits, SURVIVAL_OPTION, StackUnits, Survival, format_disabled_units,
+};
 use crate::model::{NodeName, fix, own};
 use crate::wire::Argv;
+
+const RECORDING: &str = "record which nodes do not start at boot";
 
 impl Lineup<'_> {
     /// Whether the absent nodes can form a cluster of their own.
@@ -23,26 +27,31 @@ impl Lineup<'_> {
     fn disabled_units(&self, node: &NodeName) -> StackUnits {
         let own = self.nodes.get(node).and_then(|member| member.stored.cib.as_ref());
         let mut units = StackUnits::new();
-        for record in [self.cib()].into_iter().chain(own).filter_map(|cib| cib.survival.as_ref()) {
-            units.extend(record.disabled_units.get(node).into_iter().flatten());
+        for cib in [self.cib()].into_iter().chain(own) {
+            units.extend(cib.disabled_units.get(node).into_iter().flatten());
+            units.extend(cib.survival.iter().filter_map(|record| record.disabled_units.get(node)).flatten());
         }
         units
     }
 }
 
 pub(super) fn record_command(record: &Survival) -> Argv {
-    Argv::new("crm_attribute").args(["-t", "crm_config", "-n", SURVIVAL_OPTION, "-v", &record.to_string()])
+    set_option(SURVIVAL_OPTION, &record.to_string())
+}
+
+fn set_option(name: &str, value: &str) -> Argv {
+    Argv::new("crm_attribute").args(["-t", "crm_config", "-n", name, "-v", value])
 }
 
 /// Adds to a record what is disabled on these nodes once [`disable`] has run.
-pub(super) fn add_to_record(record: &mut Survival, lineup: &Lineup<'_>) {
+pub(super) fn add_to_record(record: &mut DisabledUnits, lineup: &Lineup<'_>) {
     for (&node, member) in &lineup.nodes {
         let mut units = lineup.disabled_units(node);
         if lineup.can_be_outlived() {
             units.extend(&member.stored.enabled_units);
         }
         if !units.is_empty() {
-            record.disabled_units.insert(node.clone(), units);
+            record.insert(node.clone(), units);
         }
     }
 }
@@ -68,32 +77,73 @@ pub(super) fn disable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     }
 }
 
-/// The part of a start: the nodes that join are disabled too while the danger lasts, and all are enabled again when it has ended.
+/// The first part of a start without some nodes. It precedes the higher rank, so that an interrupted plan leaves no danger.
+pub(super) fn before_outranking(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    if lineup.can_be_outlived() {
+        record_and_disable(draft, lineup);
+    }
+}
+
+/// The last part of a start: the nodes that join are disabled too while the danger lasts, and all are enabled again when it has ended.
 pub(super) fn follow_return(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    if lineup.is_partial() && lineup.can_be_outlived() {
+        return;
+    }
     let first = draft.steps.len();
-    let earlier = lineup.cib().survival.as_ref();
-    let mut record = earlier.cloned().unwrap_or_default();
-    if earlier.is_some() && lineup.can_be_outlived() {
-        add_to_record(&mut record, lineup);
-        update_record(draft, lineup, &record);
-        disable(draft, lineup);
+    let outranks = lineup.cib().survival.is_some() || !lineup.cib().disabled_units.is_empty();
+    if outranks && lineup.can_be_outlived() {
+        record_and_disable(draft, lineup);
     } else {
-        for &node in lineup.nodes.keys() {
-            let units = lineup.disabled_units(node);
-            if !units.is_empty() {
-                let description = format!("start the cluster at boot again on {node}");
-                draft.run_on_named(node, description, switch_units("enable", &units));
-                record.disabled_units.remove(node);
-            }
-        }
-        update_record(draft, lineup, &record);
+        enable(draft, lineup);
     }
     draft.guard_from(first, &lineup.membership());
 }
 
-fn update_record(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, record: &Survival) {
-    if lineup.cib().survival.as_ref().is_some_and(|earlier| earlier != record) {
-        draft.run_on(lineup.leader.node, "record which nodes do not start at boot", record_command(record));
+fn record_and_disable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    let add = |record: &mut DisabledUnits| add_to_record(record, lineup);
+    if lineup.cib().survival.is_some() {
+        update_survival(draft, lineup, add);
+    } else {
+        update_boot_option(draft, lineup, add);
+    }
+    disable(draft, lineup);
+}
+
+fn enable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    for &node in lineup.nodes.keys() {
+        let units = lineup.disabled_units(node);
+        if !units.is_empty() {
+            let description = format!("start the cluster at boot again on {node}");
+            draft.run_on_named(node, description, switch_units("enable", &units));
+        }
+    }
+    let keep_others = |record: &mut DisabledUnits| {
+        record.retain(|node, _| lineup.absent.contains(&node) || lineup.kept_out.contains_key(node));
+    };
+    update_survival(draft, lineup, keep_others);
+    update_boot_option(draft, lineup, keep_others);
+}
+
+fn update_survival(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, change: impl FnOnce(&mut DisabledUnits)) {
+    let Some(earlier) = &lineup.cib().survival else { return };
+    let mut record = earlier.clone();
+    change(&mut record.disabled_units);
+    if record != *earlier {
+        draft.run_on(lineup.leader.node, RECORDING, record_command(&record));
+    }
+}
+
+fn update_boot_option(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, change: impl FnOnce(&mut DisabledUnits)) {
+    let mut record = lineup.cib().disabled_units.clone();
+    change(&mut record);
+    if record == lineup.cib().disabled_units {
+        return;
+    }
+    if record.is_empty() {
+        let argv = native::cluster_switch(BOOT_OPTION, false);
+        draft.run_on(lineup.leader.node, "remove the record of the disabled units", argv);
+    } else {
+        draft.run_on(lineup.leader.node, RECORDING, set_option(BOOT_OPTION, &format_disabled_units(&record)));
     }
 }
 

@@ -105,6 +105,11 @@ impl<'a> Lineup<'a> {
         names(self.nodes.keys().copied())
     }
 
+    /// Whether these nodes form the cluster without some others.
+    pub(super) fn is_partial(&self) -> bool {
+        self.outset == Outset::Cold && !self.absent.is_empty()
+    }
+
     /// Whether Pacemaker starts no service before this plan lets it.
     pub(super) fn is_at_rest(&self) -> bool {
         self.outset == Outset::Cold || self.cib().stop.stops_all

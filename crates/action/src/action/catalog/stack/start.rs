@@ -17,7 +17,7 @@ use crate::situation::remark::{RemarkKind, RemarkMessage};
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
     let nodes = nodes_to_start(draft, members, named);
     let Some(lineup) = Lineup::new(draft, members, nodes) else { return Ok(()) };
-    let is_partial = lineup.outset == Outset::Cold && !lineup.absent.is_empty();
+    let is_partial = lineup.is_partial();
     lineup.check_primaries(draft);
     // A node that is left out is fenced.
     for (node, member) in members.connected.iter().filter(|(node, _)| is_partial && lineup.absent.contains(node)) {
@@ -63,6 +63,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
         if !lineup.cib().ignores_quorum {
             lineup.wait_for(draft, StackState::Quorum);
         }
+        boot::before_outranking(draft, &lineup);
         winner::outrank_absent(draft, lineup.leader, &lineup.absent);
     }
     votes::restore_qdevice(draft, &lineup);

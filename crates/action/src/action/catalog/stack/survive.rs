@@ -348,7 +348,7 @@ fn write_record(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, taken: &[&Starti
             record.without_quorum.insert(volume.name.clone());
         }
     }
-    boot::add_to_record(&mut record, lineup);
+    boot::add_to_record(&mut record.disabled_units, lineup);
     draft.run_on(lineup.leader.node, "record who has survived, and what is forced", boot::record_command(&record));
 }
 

@@ -9,7 +9,8 @@ use super::setup::missing_unit;
 use super::topic::Topic;
 use super::{RuleOutcome, info, raise, survival, unknown};
 use crate::model::cluster::equipment::{Lack, SpareComparison};
-use crate::model::values::fixes::Fix;
+use crate::model::tools::outage::survival::BOOT_OPTION;
+use crate::model::values::fixes::{Fix, Remedy, fix};
 use crate::model::values::units::joined;
 
 pub(super) fn setup(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -21,7 +22,16 @@ pub(super) fn setup(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let is_boot_disabled = survival::survival(context).is_some_and(|record| !record.disabled_units.is_empty());
     let problems = problems.filter(|one| one.rule != Rule::PacemakerNotAtBoot || !is_boot_disabled);
     let unchecked = inspection.unchecked.iter().map(|(rule, why)| unknown(*rule, Topic::Cluster, why));
-    problems.cloned().map(raise).chain(unchecked).collect()
+    problems.cloned().map(|problem| raise(with_safe_boot_fix(problem, context))).chain(unchecked).collect()
+}
+
+/// After a start without some nodes, only `cluster start` can tell when it is safe to enable the units again.
+fn with_safe_boot_fix(mut problem: Finding, context: &RuleContext<'_>) -> Finding {
+    if problem.rule != Rule::PacemakerNotAtBoot || context.option(BOOT_OPTION).is_none() {
+        return problem;
+    }
+    problem.steps.clear();
+    problem.help(fix!["a start without some nodes has disabled it; when all are back: ", Remedy::StartCluster])
 }
 
 /// The next node of each service. What else it lacks is part of the answer about the next failover.

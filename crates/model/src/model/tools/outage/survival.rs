@@ -1,4 +1,5 @@
-//! The record that `cluster survive` leaves in a cluster option, until `cluster start` has undone all of it.
+//! The record that `cluster survive` leaves in a cluster option, until `cluster start` has undone all of it, and the smaller
+//! one of a start without some nodes.
 
 use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,6 +12,9 @@ use crate::wire::Stamp;
 
 /// The cluster option with the record.
 pub const SURVIVAL_OPTION: &str = "hatui-survived";
+
+/// The cluster option with the [`DisabledUnits`] of a start without some nodes. Such a start forces nothing, so it is no survival.
+pub const BOOT_OPTION: &str = "hatui-boot-off";
 
 /// Follows a quorum option that `survive` has turned off in a DRBD resource file, before its old value.
 pub const SUSPENDED_MARK: &str = "# hatui-survive: was";
@@ -29,6 +33,29 @@ pub(crate) fn stack_unit(name: &str) -> Option<&'static str> {
     STACK_UNITS.into_iter().find(|unit| *unit == name)
 }
 
+/// The units that hatui has disabled at boot, by their nodes.
+pub type DisabledUnits = BTreeMap<NodeName, StackUnits>;
+
+/// Reads `NODE:UNIT,NODE:UNIT`.
+pub(crate) fn parse_disabled_units(list: &str) -> DisabledUnits {
+    let mut disabled = DisabledUnits::new();
+    for (node, unit) in list.split(',').filter_map(|item| item.rsplit_once(':')) {
+        if let Some(unit) = stack_unit(unit) {
+            disabled.entry(NodeName::new(node)).or_default().insert(unit);
+        }
+    }
+    disabled
+}
+
+/// Writes `NODE:UNIT,NODE:UNIT`.
+pub fn format_disabled_units(disabled: &DisabledUnits) -> String {
+    let mut items = Vec::new();
+    for (node, units) in disabled {
+        items.extend(units.iter().map(|unit| format!("{node}:{unit}")));
+    }
+    items.join(",")
+}
+
 /// Who survived, when, and what was forced. Later releases may add keys, which this one passes over.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Survival {
@@ -39,8 +66,7 @@ pub struct Survival {
     pub copies: BTreeMap<DrbdName, CopyAge>,
     /// The volumes whose DRBD quorum is off in the files of the survivors.
     pub without_quorum: BTreeSet<DrbdName>,
-    /// The units that hatui has disabled at boot, by their nodes.
-    pub disabled_units: BTreeMap<NodeName, StackUnits>,
+    pub disabled_units: DisabledUnits,
 }
 
 /// What is known of a copy, compared with those that cannot be read. The worst is the greatest.
@@ -88,13 +114,7 @@ impl Survival {
                     survival.copies = pairs.map(|(name, age)| (DrbdName::new(name), CopyAge::parse(age))).collect();
                 }
                 "drbd-quorum-off" => survival.without_quorum = items.map(DrbdName::new).collect(),
-                "boot-off" => {
-                    for (node, unit) in items.filter_map(|item| item.rsplit_once(':')) {
-                        if let Some(unit) = stack_unit(unit) {
-                            survival.disabled_units.entry(NodeName::new(node)).or_default().insert(unit);
-                        }
-                    }
-                }
+                "boot-off" => survival.disabled_units = parse_disabled_units(list),
                 _ => {}
             }
         }
@@ -137,11 +157,7 @@ impl fmt::Display for Survival {
             write!(f, " drbd-quorum-off={}", joined(&self.without_quorum, ","))?;
         }
         if !self.disabled_units.is_empty() {
-            let mut items = Vec::new();
-            for (node, units) in &self.disabled_units {
-                items.extend(units.iter().map(|unit| format!("{node}:{unit}")));
-            }
-            write!(f, " boot-off={}", items.join(","))?;
+            write!(f, " boot-off={}", format_disabled_units(&self.disabled_units))?;
         }
         Ok(())
     }

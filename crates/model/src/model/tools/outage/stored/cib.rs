@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::StoredDatabase;
 use crate::model::tools::fencing::fence_setup::FenceSetup;
-use crate::model::tools::outage::survival::Survival;
+use crate::model::tools::outage::survival::{DisabledUnits, Survival};
 use crate::model::tools::pacemaker::config::HANDLER_PREFIX;
 use crate::model::tools::pacemaker::placement_rules::TicketRule;
 use crate::model::values::ids::{CibVersion, DrbdName, NodeName, ResourceId};
@@ -53,6 +53,8 @@ pub struct StoredCib {
     pub members: BTreeMap<NodeName, StoredMember>,
     pub stop: StopMarks,
     pub survival: Option<Survival>,
+    /// What a start without some nodes has disabled.
+    pub disabled_units: DisabledUnits,
     pub is_in_maintenance: bool,
     pub ignores_quorum: bool,
     pub fencing: FenceSetup,
