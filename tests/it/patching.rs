@@ -11,7 +11,7 @@ use hatui_app::app::screen::Overlay;
 use hatui_app::session::ClusterEvent;
 use hatui_app::text::Key;
 use hatui_base::wire::Argv;
-use hatui_model::model::Finding;
+use hatui_model::model::{Finding, SshHop, SshRoute, Text};
 use hatui_sim::{Fault, FaultTarget, Scenario};
 use hatui_ui::ui::Appearance;
 
@@ -592,4 +592,31 @@ async fn run_that_is_cut_off_names_the_commands_for_its_node() {
     until_shown(&mut session, "ha-node-2: run").await;
     session.demo.with_sim(|sim| (0..2).for_each(|node| sim.hang_login(node, true)));
     until_shown(&mut session, "run there: systemctl start pacemaker; crm_standby -N ha-node-2 -D").await;
+}
+
+/// A pair whose first node, which has the services, is reached through this host.
+async fn behind(jump_host: &str) -> Session {
+    let hop = |host| SshHop { name: Text::new(host), host: Text::new(host), port: 22 };
+    let mut session = Session::start("two-nodes").await;
+    let route = SshRoute { destination: hop("ha-node-1"), jump_hosts: vec![hop(jump_host)] };
+    session.handle(ClusterEvent::Route(session.demo.nodes()[0].clone(), route));
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn run_stops_before_the_reboot_of_its_jump_host() {
+    let mut session = behind("ha-node-2").await;
+    let preview = begin(&mut session, UPGRADE).await;
+    assert!(preview.contains("hatui connects through ha-node-2: the run stops"), "{preview}");
+    until_shown(&mut session, "ha-node-2 needs a reboot, but hatui connects through it").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn jump_host_outside_the_cluster_or_without_a_reboot_stops_no_run() {
+    for (jump_host, rest) in [("bastion", UPGRADE), ("ha-node-2", "--reboot never -- /root/upgrade.sh")] {
+        let mut session = behind(jump_host).await;
+        let preview = begin(&mut session, rest).await;
+        assert!(!preview.contains("connects through"), "{preview}");
+        until_shown(&mut session, "done: the cluster is fully redundant").await;
+    }
 }

@@ -14,7 +14,7 @@ use crate::forecast::returns::{Itinerary, NOT_TO_THE_END, ReturnQuestion};
 use crate::forecast::whatif::{self, Answer, Matrix, Question};
 use crate::model::claim::ClaimCondition;
 use crate::model::claim::Verdict;
-use crate::model::cluster::own_host::{OwnHostLoss, Removal};
+use crate::model::cluster::own_host::{OwnHostLoss, Removal, is_jump_host};
 use crate::model::tools::run_mark::RunKind;
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName, NodeState, Remedy, Rule, Text, argv, fix, own, shell};
@@ -379,6 +379,12 @@ impl Patching {
         if let Some(node) = nodes.iter().filter(is_due).find(|node| may_reboot && self.is_own_host(node, input)) {
             let warning = format!("hatui runs on {node}, and cannot reboot it: the run stops before that reboot");
             let fix = "run hatui on another machine, or reboot that node yourself and resume";
+            self.remarks.push(Remark::new(RemarkLevel::Warn, warning).help(Fix::advice(fix)));
+        }
+        let cluster = input.situation.cluster;
+        for node in nodes.iter().filter(is_due).filter(|node| may_reboot && is_jump_host(node, cluster)) {
+            let warning = format!("hatui connects through {node}: the run stops before that node's reboot");
+            let fix = "connect through another jump host, or reboot that node yourself and resume";
             self.remarks.push(Remark::new(RemarkLevel::Warn, warning).help(Fix::advice(fix)));
         }
     }

@@ -13,6 +13,7 @@ use crate::forecast::returns::AnnouncedInterruption;
 use crate::forecast::whatif::Question;
 use crate::model::claim::ClaimWord;
 use crate::model::claim::Verdict;
+use crate::model::cluster::own_host::is_jump_host;
 use crate::model::tools::run_mark::RunTurn;
 use crate::model::units::{joined, span};
 use crate::model::{Fix, NodeName, NodeState, fix, own, shell, states};
@@ -525,6 +526,12 @@ impl Patching {
         if self.is_own_host(node, input) {
             let fix = format!("on {node}: systemctl reboot");
             return Err(Surprise::new(format!("{node} needs a reboot, but hatui runs there")).help(Fix::advice(fix)));
+        }
+        // The run could not watch the nodes that have the services, nor bring this one back.
+        if is_jump_host(node, situation.cluster) {
+            let fix = format!("connect through another jump host, or on {node}: systemctl reboot");
+            let surprise = Surprise::new(format!("{node} needs a reboot, but hatui connects through it"));
+            return Err(surprise.help(Fix::advice(fix)));
         }
         if situation.now.since(self.since) >= PATIENCE {
             let surprise = Surprise::unknown(format!("{node} has no new boot id after {}", span(PATIENCE, 0)));

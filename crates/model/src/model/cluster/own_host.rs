@@ -136,6 +136,12 @@ impl OwnHost {
     }
 }
 
+/// Whether hatui reaches another node through this machine. An address or a guest on it does not count, because those can move.
+pub fn is_jump_host(node: &NodeName, cluster: &Cluster) -> bool {
+    let routes = cluster.views().values().filter(|view| view.name() != Some(node)).flat_map(|view| &view.route);
+    routes.flat_map(|route| &route.jump_hosts).any(|hop| is_jump_node(hop, node, cluster))
+}
+
 /// The jump host that goes with a removal: the node itself, or an address or a virtual machine on it.
 fn lost_jump_host(removal: Removal<'_>, node: &NodeName, cluster: &Cluster) -> Option<Text> {
     let takes_machine = matches!(removal, Removal::Machine);
