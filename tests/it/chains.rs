@@ -9,6 +9,7 @@ use hatui::runtime::state::StateDir;
 use hatui::transport::SimulatedCluster;
 use hatui_app::app::App;
 use hatui_app::session::CheckScope;
+use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_base::wire::Stamp;
 use hatui_sim::{Scenario, Sim};
@@ -16,7 +17,7 @@ use regex::Regex;
 use serde::Deserialize;
 
 use crate::failover::status;
-use crate::support::key_session::{Session, is_page_stable};
+use crate::support::key_session::{Session, is_page_stable, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 
@@ -117,5 +118,35 @@ async fn simulated_agents_refuse_what_the_finding_names() {
             findings.contains("rc 6") && findings.contains("agent-refuses")
         };
         session.until(edit, MINUTE, has_failed).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn doubtful_clone_of_a_disk_needs_a_named_confirmation() {
+    const FORCED: &str =
+        r#"<instance_attributes id="p"><nvpair id="f" name="force_clones" value="true"/></instance_attributes>"#;
+    for (agent, parameters, is_cloned, edit, name) in [
+        ("crypt", "", false, "resource clone vault", Some("unchecked-clone:vault")),
+        ("mdraid", "", false, "resource clone vault", Some("unchecked-clone:vault")),
+        ("mdraid", FORCED, false, "resource clone vault", Some("data-loss:vault")),
+        ("mdraid", "", true, "resource update vault force_clones=true --force", Some("data-loss:vault")),
+        ("Dummy", "", false, "resource clone vault", None),
+        ("crypt", "", true, "resource meta vaults interleave=true", None),
+        ("mdraid", "", true, "resource meta vaults interleave=true", None),
+        ("mdraid", FORCED, true, "resource meta vaults interleave=true", None),
+    ] {
+        let primitive = format!(
+            r#"<primitive id="vault" class="ocf" provider="heartbeat" type="{agent}">{parameters}</primitive>"#
+        );
+        let resource = if is_cloned { format!(r#"<clone id="vaults">{primitive}</clone>"#) } else { primitive };
+        let replace = BTreeMap::from([("</resources>".to_owned(), format!("{resource}</resources>"))]);
+        let mut session = Case { replace, ..Case::default() }.session().await;
+        let text = preview(&mut session, edit).await;
+        let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("{agent}: {edit}\n{text}") };
+        let mut asked = Vec::new();
+        for remark in &plan.remarks {
+            asked.extend(remark.consequence().map(ToString::to_string));
+        }
+        assert_eq!(asked, name.as_slice(), "{agent}: {edit}\n{text}");
     }
 }

@@ -107,6 +107,8 @@ pub enum Consequence {
     NoMaintenance,
     /// This node is confirmed as off, while a drill can power it on.
     PowerOn(NodeName),
+    /// This resource is cloned, although its agent may then fail on each node.
+    UncheckedClone(Text),
 }
 
 impl Consequence {
@@ -115,7 +117,10 @@ impl Consequence {
         match problem.rule {
             Rule::FencePlugConflict => Some(Self::WrongPlug(resource.as_str().into())),
             _ if problem.severity != Severity::Critical => None,
-            Rule::DataNotReplicated | Rule::MountCloned => Some(Self::DataLoss(resource.as_str().into())),
+            Rule::AgentRefuses => Some(Self::UncheckedClone(resource.as_str().into())),
+            Rule::DataNotReplicated | Rule::MountCloned | Rule::UnsafeSetting => {
+                Some(Self::DataLoss(resource.as_str().into()))
+            }
             Rule::AddressOfNode | Rule::UnitOfNode => Some(Self::NodeLoss),
             _ => None,
         }
@@ -132,6 +137,7 @@ impl fmt::Display for Consequence {
             Self::OldPrimary(node) => write!(f, "old-primary:{node}"),
             Self::WrongPlug(device) => write!(f, "wrong-plug:{device}"),
             Self::PowerOn(node) => write!(f, "power-on:{node}"),
+            Self::UncheckedClone(name) => write!(f, "unchecked-clone:{name}"),
             Self::NodeLoss => f.write_str("node-loss"),
             Self::NoMaintenance => f.write_str("no-maintenance"),
             Self::ClusterExit => f.write_str("cluster-exit"),

@@ -129,7 +129,8 @@ pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
             | Consequence::OtherCluster(_)
             | Consequence::WrongPlug(_)
             | Consequence::NoMaintenance
-            | Consequence::PowerOn(_) => {}
+            | Consequence::PowerOn(_)
+            | Consequence::UncheckedClone(_) => {}
         }
     }
 }

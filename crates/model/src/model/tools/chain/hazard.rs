@@ -82,6 +82,11 @@ pub enum Hazard {
         unless: &'static str,
         fails_stop: bool,
     },
+    /// An edit forces a clone of a device that may not be made for several nodes.
+    CloneMayCorrupt {
+        resource: ResourceId,
+        unless: &'static str,
+    },
 }
 
 /// A setting with which an agent runs, but no longer keeps a guarantee.

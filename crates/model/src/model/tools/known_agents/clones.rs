@@ -65,6 +65,10 @@ pub(crate) enum UnmetNeed {
     },
     /// It runs, with this harm.
     Runs(&'static str),
+    /// The agent's own check is turned off, and the configuration does not show whether the device may be shared.
+    MayCorrupt {
+        unless: &'static str,
+    },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -89,11 +93,18 @@ pub(super) const DRBD_CLONE: &[CloneNeed] =
 pub(super) const LVM_CLONE: &[CloneNeed] = &[refuses(NoClone, If("exclusive"), Start, NOT_CONFIGURED)];
 pub(super) const RAID_CLONE: &[CloneNeed] = &[refuses(NoClone, Unless("force_clones"), All, NOT_CONFIGURED)];
 
-pub(super) const MDRAID_CLONE: &[CloneNeed] = &[CloneNeed {
-    demand: NoClone,
-    applies: Unless("force_clones"),
-    unmet: UnmetNeed::MayRefuse { fails: Start, unless: "the array is clustered, linear or RAID 0" },
-}];
+pub(super) const MDRAID_CLONE: &[CloneNeed] = &[
+    CloneNeed {
+        demand: NoClone,
+        applies: Unless("force_clones"),
+        unmet: UnmetNeed::MayRefuse { fails: Start, unless: "the array is clustered, linear or RAID 0" },
+    },
+    CloneNeed {
+        demand: NoClone,
+        applies: If("force_clones"),
+        unmet: UnmetNeed::MayCorrupt { unless: "the array is clustered, linear or RAID 0" },
+    },
+];
 
 pub(super) const CRYPT_CLONE: &[CloneNeed] = &[CloneNeed {
     demand: NoClone,

@@ -155,13 +155,18 @@ impl Omission {
 }
 
 fn unchecked_clone(resource: &ResourceId, unless: &str, fails_stop: bool) -> Finding {
-    let problem = if fails_stop {
-        let title = format!("in a clone, {resource} cannot even stop unless {unless}: each node is then fenced");
-        critical(Rule::AgentRefuses, resource, title)
+    let title = if fails_stop {
+        format!("in a clone, {resource} cannot even stop unless {unless}: each node is then fenced")
     } else {
-        warning(Rule::AgentRefuses, resource, format!("in a clone, each start of {resource} fails unless {unless}"))
+        format!("in a clone, each start of {resource} fails unless {unless}")
     };
-    problem.help(Fix::advice("check that on each node first"))
+    critical(Rule::AgentRefuses, resource, title).help(Fix::advice("check that on each node first"))
+}
+
+fn corrupting_clone(resource: &ResourceId, unless: &str) -> Finding {
+    let title = format!("{resource} is cloned by force: several nodes corrupt it unless {unless}");
+    critical(Rule::UnsafeSetting, resource, title)
+        .help(Fix::advice("leave out force_clones, so that its agent checks that"))
 }
 
 impl Hazard {
@@ -222,6 +227,7 @@ impl Hazard {
                 warning(Rule::UnsafeSetting, resource, format!("{setting}: {harm}")).help(fix.clone())
             }
             Self::CloneUnchecked { resource, unless, fails_stop } => unchecked_clone(resource, unless, *fails_stop),
+            Self::CloneMayCorrupt { resource, unless } => corrupting_clone(resource, unless),
             Self::DeviceUnchecked { mount, device } => {
                 let title = format!("unknown whether {device} is the DRBD device: if not, {mount} is not replicated");
                 warning(Rule::DataNotReplicated, mount, title)

@@ -83,11 +83,16 @@ pub(crate) fn ignored_need(primitive: CibElement<'_>) -> Option<UnsafeSetting> {
     })
 }
 
-/// A clone that only some versions of the agent refuse, or only with some devices.
+/// A clone that only some versions of the agent refuse, or that is safe only with some devices.
 pub(crate) fn doubtful_clone(primitive: CibElement<'_>) -> Option<Hazard> {
-    breaches(primitive).into_iter().find_map(|Breach { unmet, fault }| {
-        let UnmetNeed::MayRefuse { fails, unless } = unmet else { return None };
-        Some(Hazard::CloneUnchecked { resource: fault.resource, unless, fails_stop: fails == RefusedOperations::All })
+    breaches(primitive).into_iter().find_map(|Breach { unmet, fault }| match unmet {
+        UnmetNeed::MayRefuse { fails, unless } => Some(Hazard::CloneUnchecked {
+            resource: fault.resource,
+            unless,
+            fails_stop: fails == RefusedOperations::All,
+        }),
+        UnmetNeed::MayCorrupt { unless } => Some(Hazard::CloneMayCorrupt { resource: fault.resource, unless }),
+        UnmetNeed::Refuses { .. } | UnmetNeed::Runs(_) => None,
     })
 }
 
@@ -172,7 +177,7 @@ mod tests {
             doubtful_clone(cib.configuration().find("one").unwrap()).map(|hazard| hazard.problem().severity)
         };
         assert_eq!(severity("heartbeat:crypt", "", Some("")), Some(Severity::Critical));
-        assert_eq!(severity("heartbeat:mdraid", "", Some("")), Some(Severity::Warning));
+        assert_eq!(severity("heartbeat:mdraid", "", Some("")), Some(Severity::Critical));
         assert_eq!(severity("heartbeat:crypt", "", None), None);
     }
 
