@@ -196,7 +196,10 @@ async fn former_survivor_does_not_roll_back_the_nodes_that_have_run_since() {
     assert!(survived(&session).is_none(), "the CIB of ha-node-1 has replaced that of the others");
 
     let preview = enter(&mut session, "cluster start ha-node-1").await;
-    assert_in_order(&preview, &["set the CIB of ha-node-1 aside", "systemctl enable corosync pacemaker"]);
+    // The record of the disabled units goes with that CIB, so they are enabled before anything that can fail.
+    let order = ["set the CIB of ha-node-1 aside", "systemctl enable corosync pacemaker", "systemctl start"];
+    assert_in_order(&preview, &order);
+    assert_eq!(preview.matches("systemctl enable").count(), 1, "{preview}");
 }
 
 #[tokio::test(start_paused = true)]

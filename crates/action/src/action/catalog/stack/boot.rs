@@ -9,6 +9,7 @@
 use super::lineup::Lineup;
 use super::votes::OwnQuorum;
 use super::{PlanDraft, RemarkLevel, list, names, native};
+use crate::model::tools::outage::stored::StoredCib;
 use crate::model::tools::outage::survival::{
     BOOT_OPTION, DisabledUnits, SURVIVAL_OPTION, StackUnits, Survival, format_disabled_units,
 };
@@ -23,15 +24,45 @@ impl Lineup<'_> {
         !self.absent.is_empty() && self.quorum_of(self.absent.len()) != OwnQuorum::No
     }
 
-    /// The units that hatui has disabled on a node. Its own CIB can have a record that the cluster has never got.
-    fn disabled_units(&self, node: &NodeName) -> StackUnits {
+    /// The units that only a node's own CIB lists as disabled: the cluster has never got that record.
+    fn disabled_by_own_record(&self, node: &NodeName) -> StackUnits {
         let own = self.nodes.get(node).and_then(|member| member.stored.cib.as_ref());
-        let mut units = StackUnits::new();
-        for cib in [self.cib()].into_iter().chain(own) {
-            units.extend(cib.disabled_units.get(node).into_iter().flatten());
-            units.extend(cib.survival.iter().filter_map(|record| record.disabled_units.get(node)).flatten());
+        &own.map(|cib| recorded_units(cib, node)).unwrap_or_default() - &recorded_units(self.cib(), node)
+    }
+
+    /// The units that hatui has disabled on a node, and that [`after_setting_aside`] does not enable.
+    fn disabled_units(&self, node: &NodeName) -> StackUnits {
+        let mut units = recorded_units(self.cib(), node);
+        if !self.outranking.contains(&node) {
+            units.extend(self.disabled_by_own_record(node));
         }
         units
+    }
+
+    /// The units that start at boot on a node once its Corosync runs.
+    fn enabled_units(&self, node: &NodeName) -> StackUnits {
+        let mut units = self.nodes.get(node).map(|member| member.stored.enabled_units.clone()).unwrap_or_default();
+        if self.outranking.contains(&node) {
+            units.extend(self.disabled_by_own_record(node));
+        }
+        units
+    }
+}
+
+fn recorded_units(cib: &StoredCib, node: &NodeName) -> StackUnits {
+    let mut units = cib.disabled_units.get(node).cloned().unwrap_or_default();
+    units.extend(cib.survival.iter().filter_map(|record| record.disabled_units.get(node)).flatten());
+    units
+}
+
+/// The record goes with the CIB that is set aside, and so does the danger. No later plan could enable these units.
+pub(super) fn after_setting_aside(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, node: &NodeName) {
+    enable_on(draft, node, &lineup.disabled_by_own_record(node));
+}
+
+fn enable_on(draft: &mut PlanDraft<'_>, node: &NodeName, units: &StackUnits) {
+    if !units.is_empty() {
+        draft.run_on_named(node, format!("start the cluster at boot again on {node}"), switch_units("enable", units));
     }
 }
 
@@ -45,10 +76,10 @@ fn set_option(name: &str, value: &str) -> Argv {
 
 /// Adds to a record what is disabled on these nodes once [`disable`] has run.
 pub(super) fn add_to_record(record: &mut DisabledUnits, lineup: &Lineup<'_>) {
-    for (&node, member) in &lineup.nodes {
+    for &node in lineup.nodes.keys() {
         let mut units = lineup.disabled_units(node);
         if lineup.can_be_outlived() {
-            units.extend(&member.stored.enabled_units);
+            units.extend(lineup.enabled_units(node));
         }
         if !units.is_empty() {
             record.insert(node.clone(), units);
@@ -59,10 +90,11 @@ pub(super) fn add_to_record(record: &mut DisabledUnits, lineup: &Lineup<'_>) {
 /// Keeps these nodes from joining by themselves, if the absent ones can run without them.
 pub(super) fn disable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     let mut disabled = Vec::new();
-    for (&node, member) in &lineup.nodes {
-        if lineup.can_be_outlived() && !member.stored.enabled_units.is_empty() {
+    for &node in lineup.nodes.keys() {
+        let units = lineup.enabled_units(node);
+        if lineup.can_be_outlived() && !units.is_empty() {
             let description = format!("do not start the cluster at boot on {node}");
-            draft.run_on_named(node, description, switch_units("disable", &member.stored.enabled_units));
+            draft.run_on_named(node, description, switch_units("disable", &units));
             disabled.push(node);
         }
     }
@@ -111,11 +143,7 @@ fn record_and_disable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
 
 fn enable(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     for &node in lineup.nodes.keys() {
-        let units = lineup.disabled_units(node);
-        if !units.is_empty() {
-            let description = format!("start the cluster at boot again on {node}");
-            draft.run_on_named(node, description, switch_units("enable", &units));
-        }
+        enable_on(draft, node, &lineup.disabled_units(node));
     }
     let keep_others = |record: &mut DisabledUnits| {
         record.retain(|node, _| lineup.absent.contains(&node) || lineup.kept_out.contains_key(node));

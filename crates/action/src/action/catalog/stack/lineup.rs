@@ -183,6 +183,7 @@ impl<'a> Lineup<'a> {
         for node in &self.outranking {
             let first = draft.steps.len();
             winner::set_aside(draft, node);
+            super::boot::after_setting_aside(draft, self, node);
             draft.guard_from(first, &Expect::Stack(StackState::Pacemaker((*node).clone(), false)));
         }
         for (node, member) in nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true)) {
