@@ -130,7 +130,7 @@ impl TokenSettings {
         self.lines() == other.lines()
     }
 
-    /// Those in the text of a file, which says nothing of the token in force.
+    /// Those in the text of a file, which does not show the token in force.
     pub(super) fn in_file(text: &str) -> Self {
         let file = CorosyncConf::read(text).by_runtime_key();
         let [token, consensus, version] = [TOKEN, CONSENSUS, VERSION].map(|key| number(&file, key));
