@@ -12,6 +12,7 @@ use hatui_app::session::CheckScope;
 use hatui_app::session::actions::Stage;
 use hatui_app::text::Key;
 use hatui_base::wire::{Argv, NodeKey, Stamp};
+use hatui_model::model::Text;
 use hatui_sim::{Scenario, Sim};
 use serde::Deserialize;
 use serde_json::Value;
@@ -168,7 +169,7 @@ add() { sed -i \"s|mcastport.*|&\\n$1|\" /etc/corosync/corosync.conf; }";
             ..Case::default()
         };
         let session = case.checked(cases().sound).await;
-        let fix: String = session.finding("quorum-fragile").unwrap().fix().iter().map(|step| step.as_str()).collect();
+        let fix: String = session.finding("quorum-fragile").unwrap().fix().iter().map(Text::as_str).collect();
         assert!(fix.contains(expected), "{both} {standby}: {fix}");
         assert_eq!(fix.contains("cfgtool -R"), expected.contains("cfgtool -R"), "{fix}");
     }

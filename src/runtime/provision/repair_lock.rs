@@ -118,8 +118,8 @@ mod tests {
     struct Pair(Mutex<SimulatedMachines>);
 
     impl MarkWriter for Pair {
-        async fn write(&self, node: usize, command: Argv) -> Exit {
-            self.0.lock().unwrap().run(HandMade::NODES[node], &command, b"").0
+        fn write(&self, node: usize, command: Argv) -> impl Future<Output = Exit> + Send {
+            core::future::ready(self.0.lock().unwrap().run(HandMade::NODES[node], &command, b"").0)
         }
     }
 

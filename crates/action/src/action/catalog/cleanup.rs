@@ -47,7 +47,7 @@ fn followers_of_probes<'a>(intent: &Intent, situation: Situation<'a>) -> Vec<&'a
 }
 
 /// The running top-level resources that are ordered after the first ones, directly or through others.
-fn followers_of<'a>(is_first: impl Fn(&Item) -> bool, situation: Situation<'a>) -> Vec<&'a Item> {
+fn followers_of(is_first: impl Fn(&Item) -> bool, situation: Situation<'_>) -> Vec<&Item> {
     let Some(status) = situation.status() else { return Vec::new() };
     let mut firsts: BTreeSet<_> =
         status.resources.iter().filter(|root| is_first(root)).flat_map(contained_ids).collect();

@@ -66,8 +66,11 @@ pub(crate) fn only_in_shell(typed: &[&str]) -> Option<&'static str> {
         | [_, "status" | "locate" | "failcount", ..]
         | ["node", "show" | "list", ..]
         | ["stonith", "history", ..] => Some("in this form, the command works only in a shell"),
-        ["wait" | "may-go" | "token" | "corosync-conf" | "replace-disk" | "rebuild", ..]
-        | ["demo" | "connect" | "provision" | "check" | "metrics" | "notify" | "sudoers" | "completions" | "man", ..]
+        [
+            "wait" | "may-go" | "token" | "corosync-conf" | "replace-disk" | "rebuild" | "demo" | "connect"
+            | "provision" | "check" | "metrics" | "notify" | "sudoers" | "completions" | "man",
+            ..,
+        ]
         | ["cluster", "wait" | "corosync", ..]
         | ["node", "may-go" | "rebuild", ..]
         | ["corosync", "show" | "token", ..]

@@ -45,7 +45,7 @@ pub(super) fn read(document: &CibDocument, written: Option<Stamp>) -> Option<Sto
         members: members.map(|node| (NodeName::new(node.get("uname")), member(node))).collect(),
         stop: stop_marks(root),
         survival: survival::read(root, Some(version.admin_epoch)),
-        disabled_units: root.option(BOOT_OPTION).map(parse_disabled_units).unwrap_or_default(),
+        disabled_units: root.option(BOOT_OPTION).map_or_default(parse_disabled_units),
         is_in_maintenance: is_true(root.option("maintenance-mode")),
         ignores_quorum: root.option("no-quorum-policy") == Some("ignore"),
         fencing: fence_setup(root),

@@ -27,7 +27,7 @@ impl Lineup<'_> {
     /// The units that only a node's own CIB lists as disabled: the cluster has never got that record.
     fn disabled_by_own_record(&self, node: &NodeName) -> StackUnits {
         let own = self.nodes.get(node).and_then(|member| member.stored.cib.as_ref());
-        &own.map(|cib| recorded_units(cib, node)).unwrap_or_default() - &recorded_units(self.cib(), node)
+        &own.map_or_default(|cib| recorded_units(cib, node)) - &recorded_units(self.cib(), node)
     }
 
     /// The units that hatui has disabled on a node, and that [`after_setting_aside`] does not enable.
@@ -41,7 +41,7 @@ impl Lineup<'_> {
 
     /// The units that start at boot on a node once its Corosync runs.
     fn enabled_units(&self, node: &NodeName) -> StackUnits {
-        let mut units = self.nodes.get(node).map(|member| member.stored.enabled_units.clone()).unwrap_or_default();
+        let mut units = self.nodes.get(node).map_or_default(|member| member.stored.enabled_units.clone());
         if self.outranking.contains(&node) {
             units.extend(self.disabled_by_own_record(node));
         }
