@@ -138,6 +138,7 @@ async fn start_that_may_promote_an_old_copy_needs_its_confirmation() {
         ([Disk("1001", CRASHED, 3), Disk("1001", STOPPED, 3), standby], "cluster start", "on the same timeline"),
         ([Disk("1001", STOPPED, 2), Disk("1000", CRASHED, 2), standby], "cluster start", "on the same timeline"),
         ([Disk("1001", UNREADABLE, 0), standby, standby], "cluster start", "ha-node-1 may be newer, and was not read"),
+        ([Disk("1001", STOPPED, 2), Disk("1000", UNREADABLE, 0), standby], "cluster start", "ha-node-2 may be newer"),
         ([Disk("", CRASHED, 2), standby, standby], "cluster start", "names no last primary"),
         ([Disk("1001", RUNNING, 2), AFTER_FAILOVER[1], standby], "cluster start", "runs as a primary on ha-node-1"),
         (AFTER_FAILOVER, "cluster start ha-node-1 ha-node-3", "the newest one is on ha-node-2"),

@@ -178,8 +178,9 @@ impl<'a> StoredCopies<'a> {
             let own_primaries = self.own_marks(other).map(|own| &own.last_primaries);
             let Some(control) = self.control(other) else {
                 // A mark that the newest CIB has too was judged with that CIB.
-                let names_itself = own_primaries.is_some_and(|named| named.contains(other));
-                if names_itself && !self.marks.last_primaries.contains(other) {
+                let has_copy =
+                    self.marks.holders.contains(other) || own_primaries.is_some_and(|named| named.contains(other));
+                if has_copy && !self.marks.last_primaries.contains(other) {
                     return Err(self.unread(&[other]));
                 }
                 continue;
