@@ -10,6 +10,7 @@ pub(super) const TOKEN: &str = "totem.token";
 pub(super) const CONSENSUS: &str = "totem.consensus";
 pub(super) const VERSION: &str = "totem.config_version";
 pub(super) const RUNNING_TOKEN: &str = "runtime.config.totem.token";
+const INTERFACE: &str = "totem.interface.";
 const RUNNING_CONSENSUS: &str = "runtime.config.totem.consensus";
 
 /// The sections with which a reload can part the nodes, or change their quorum.
@@ -90,11 +91,21 @@ impl<'a> NodeCorosync<'a> {
             let is_compared =
                 SECTIONS.iter().any(|start| key.starts_with(start)) && key != "totem.key" && !key.contains(".member.");
             let is_of_log = key.strip_prefix("logging.").is_some_and(|rest| !rest.contains('.'));
-            if (is_compared || is_of_log) && self.file.get(key) != self.in_force.get(key) {
+            if (is_compared || is_of_log)
+                && !self.is_ignored_in_link(key)
+                && self.file.get(key) != self.in_force.get(key)
+            {
                 differing.push(key.as_str());
             }
         }
         differing
+    }
+
+    /// Corosync 3 keeps a key of an `interface` that it does not know, such as `ringnumber`, without the number of its link.
+    fn is_ignored_in_link(&self, key: &str) -> bool {
+        let Some(rest) = key.strip_prefix(INTERFACE) else { return false };
+        let name = rest.split_once('.').map_or(rest, |(_, name)| name);
+        self.in_force.contains_key(&format!("{INTERFACE}{name}"))
     }
 
     pub(super) fn has_in_file(&self, wanted: &TokenSettings) -> bool {

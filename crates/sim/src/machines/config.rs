@@ -62,6 +62,10 @@ impl ConfigSection {
                 name => name.to_owned(),
             };
             all.extend(section.by_key(&format!("{prefix}{name}.")));
+            if let Some(ring) = section.find("ringnumber") {
+                // Corosync 3 does not know this key, and keeps it as it stands in the file.
+                all.insert(format!("{prefix}interface.ringnumber"), ring.to_owned());
+            }
         }
         all
     }

@@ -154,6 +154,11 @@ fn assert_token_refused(world: SimulatedMachines, parts: &[&str]) {
 }
 
 #[test]
+fn interface_of_an_old_guide_is_no_difference() {
+    assert_is_set(with_totem("  interface {\n    ringnumber: 0\n    mcastport: 5405\n  }"));
+}
+
+#[test]
 fn keys_must_be_equal_only_where_they_are_used() {
     let mut world = with_totem(ENCRYPTED);
     write(&mut world, 1, KEY, &[2; 256]);
