@@ -174,7 +174,7 @@ fn recorded_undo(repair: &Repair, facts: &Facts, is_done: bool) -> RecordedUndo 
             Some(arguments) => return RecordedUndo::ShellCommand(format!("corosync token {}", arguments.join(" "))),
             None => "the token in force has stayed the same",
         },
-        Repair::Token(_) | Repair::RestoreToken(_) => "it has not ended; hatui corosync show compares the nodes",
+        Repair::Token(_) | Repair::RestoreToken(_) => "it has not succeeded; hatui corosync show compares the nodes",
         Repair::Disk(_) => "the earlier content of the disk is overwritten",
         Repair::Node(_) | Repair::NoteDevice(_) => "the old machine must never start again",
     };

@@ -203,10 +203,12 @@ impl RepairRun {
     }
 }
 
-/// The undo of a completion that has begun these changes.
+/// The undo of a completion that has begun these changes. One that resumes another has steps, but no change of its own.
 pub(crate) fn completion_undo(changes: &[PlannedChange]) -> RecordedUndo {
     if changes.is_empty() {
-        return RecordedUndo::Impossible("it has changed nothing in the cluster".to_owned());
+        return RecordedUndo::Impossible(
+            "it has only continued or prepared a change; audit.jsonl has its commands".to_owned(),
+        );
     }
     RecordedUndo::Advice(joined(changes.iter().rev().map(|change| &change.undo), "; "))
 }
