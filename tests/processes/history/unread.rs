@@ -63,6 +63,14 @@ fn unreadable_newest_input_makes_the_status_unknown() {
 }
 
 #[test]
+fn error_in_place_of_the_newest_cib_makes_the_status_unknown() {
+    let home = Home::new("unread-error");
+    save(&home, "pe-input-1", 1, input(1));
+    save(&home, "cib.xml", 2, "Could not connect to the CIB: Transport endpoint is not connected\n");
+    assert_status_unknown(&home, "report", "an error");
+}
+
+#[test]
 fn each_command_with_a_verdict_says_unknown_and_the_others_still_answer() {
     let home = Home::new("unread-commands");
     save(&home, "pe-input-1", 1, input(1));

@@ -101,7 +101,11 @@ impl FileOrigin {
             }
             // A report has an empty cib.xml for each node without Pacemaker, and links to the files that are equal.
             Unusable::Empty | Unusable::Link => self.is_named || self.is_named_like_input(),
-            Unusable::Other => self.is_named_like_input() || (self.is_named && self.name().contains(".xml")),
+            Unusable::Other => {
+                // These get the error of a tool whose output was redirected.
+                let is_saved_output = matches!(self.name(), "cib.xml" | "crm_mon.xml");
+                is_saved_output || self.is_named_like_input() || (self.is_named && self.name().contains(".xml"))
+            }
             _ => false,
         }
     }
