@@ -321,6 +321,7 @@ async fn node_failure_during_move_ends_not_done_without_undo() {
     assert_screen("over-not-done", &mut session);
     let (text, keys) = action_page(&session.app);
     assert!(text.contains("  · ha-node-2 failed during \"add temporary constraint"), "{text}");
+    assert!(text.contains("ha-node-2 was fenced during this action"), "{text}");
     assert!(!text.contains("temporary changes were undone"), "{text}");
     // It cannot move back to a node that was just fenced.
     assert!(text.contains("\nNo undo:\n  ha-node-2 is ") && !keys.contains(&("Z", "undo")), "{text}");
