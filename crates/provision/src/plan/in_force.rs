@@ -17,8 +17,7 @@ const RUNNING_CONSENSUS: &str = "runtime.config.totem.consensus";
 const SECTIONS: [&str; 3] = ["totem.", "nodelist.", "quorum."];
 
 /// The ends of the keys that Corosync or a tool sets without the file.
-const DERIVED: [&str; 6] =
-    [".local_node_pos", ".nodeid", ".bindnetaddr", ".mcastaddr", ".mcastport", ".cancel_wait_for_all"];
+const DERIVED: [&str; 5] = [".local_node_pos", ".nodeid", ".mcastaddr", ".mcastport", ".cancel_wait_for_all"];
 
 /// What Corosync adds to the token for each node beyond two, in milliseconds.
 const TOKEN_COEFFICIENT: u64 = 650;
@@ -101,11 +100,12 @@ impl<'a> NodeCorosync<'a> {
         differing
     }
 
-    /// Corosync 3 keeps a key of an `interface` that it does not know, such as `ringnumber`, without the number of its link.
+    /// Corosync 3 replaces the `bindnetaddr` of an `interface` by the node's own address. It keeps a key that it does not know, such as
+    /// `ringnumber`, without the number of its link.
     fn is_ignored_in_link(&self, key: &str) -> bool {
         let Some(rest) = key.strip_prefix(INTERFACE) else { return false };
         let name = rest.split_once('.').map_or(rest, |(_, name)| name);
-        self.in_force.contains_key(&format!("{INTERFACE}{name}"))
+        name == "bindnetaddr" || self.in_force.contains_key(&format!("{INTERFACE}{name}"))
     }
 
     pub(super) fn has_in_file(&self, wanted: &TokenSettings) -> bool {

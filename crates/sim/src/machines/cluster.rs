@@ -129,10 +129,14 @@ impl SimMachine {
         let quorum = file.all("quorum").next().filter(|quorum| quorum.get("provider") == "corosync_votequorum");
         let quorum = quorum.ok_or("no quorum provider: Pacemaker cannot start")?;
         let token = totem.get("token").parse().unwrap_or(3000) + 650 * nodes.len().saturating_sub(2) as u64;
+        let mut values = file.by_key("");
+        if let Some(address) = values.get_mut("totem.interface.0.bindnetaddr") {
+            node.get("ring0_addr").clone_into(address);
+        }
         self.ring = Some(Ring {
             token,
             token_of_timers: token,
-            values: file.by_key(""),
+            values,
             since: now,
             number: node.get("nodeid").parse().map_err(|_| "nodeid is required")?,
             name: node.find("name").unwrap_or(&self.name).to_owned(),

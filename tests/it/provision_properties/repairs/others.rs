@@ -155,7 +155,7 @@ fn assert_token_refused(world: SimulatedMachines, parts: &[&str]) {
 
 #[test]
 fn interface_of_an_old_guide_is_no_difference() {
-    assert_is_set(with_totem("  interface {\n    ringnumber: 0\n    mcastport: 5405\n  }"));
+    assert_is_set(with_totem("  interface {\n    ringnumber: 0\n    bindnetaddr: 192.168.122.0\n  }"));
 }
 
 #[test]
