@@ -37,7 +37,10 @@ pub(super) fn reload(planner: &mut Planner<'_>, from: usize, scope: ReloadScope)
     let names = planner.spec.names();
     let members = members(&names, planner.machines.iter().enumerate());
     let mut obstacles = differences(&members);
-    obstacles.extend(unread_member(&members, planner.spec.leaving.len()));
+    // A member that the file lacks has its own refusal, with another fix.
+    if !planner.is_refused() {
+        obstacles.extend(unread_member(&members, planner.spec.leaving.len()));
+    }
     if let ReloadScope::Keys(keys) = scope {
         obstacles.extend(members.iter().filter_map(|member| member.unintended_change(keys)));
     }
