@@ -10,9 +10,10 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::model::claim::Verdict;
 use crate::report::{self, StatusSection, TextOptions};
+use crate::runtime::demo_commands;
 use crate::runtime::stream::Stream;
 use crate::session::{CheckScope, ClusterSummary};
-use crate::text::CommandLayout;
+use crate::text::{CommandLayout, Line, TerminalSize};
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
 pub(super) async fn status(
@@ -61,7 +62,9 @@ pub(super) async fn status(
                 section.lines(inner, &selection.names, &options).map_err(|error| UserError::usage(error, section.fix))
             }
             None if selection.short || (!selection.full && Stream::Output.is_terminal()) => Ok(match terminal_size() {
-                Some(size) => report::fitted_status_lines(cluster, title, inner.now(), &options, size),
+                Some(size) => fit_as_printed(size, |room| {
+                    report::fitted_status_lines(cluster, title, inner.now(), &options, room)
+                }),
                 None => report::short_status_lines(cluster, title, inner.now(), &options),
             }),
             None => Ok(report::status_lines(cluster, title, inner.now(), &options, CommandLayout::Whole)),
@@ -72,6 +75,19 @@ pub(super) async fn status(
     session.stop().await;
     send(&text?)?;
     Ok(ExitCode::from(code))
+}
+
+/// In the demo, commands get longer when they are printed, so fewer lines fit.
+fn fit_as_printed(terminal: TerminalSize, fit: impl Fn(TerminalSize) -> Vec<Line>) -> Vec<Line> {
+    let mut room = terminal;
+    loop {
+        let lines = fit(room);
+        let rows = terminal.rows.saturating_sub(demo_commands::added_rows(&lines, terminal.columns));
+        if rows >= room.rows {
+            return lines;
+        }
+        room.rows = rows;
+    }
 }
 
 /// Prints the verdict for files that give no status. The error follows on standard error, with its fix.

@@ -7,6 +7,8 @@ use std::sync::OnceLock;
 
 use regex_lite::Regex;
 
+use crate::text::{Line, columns};
+
 struct DemoCommands {
     /// `hatui` before the first word of a command. A line break and colours can stand between them.
     call: Regex,
@@ -36,6 +38,12 @@ pub(crate) fn begin(scenario: &str, first_words: &[&str]) {
 /// The text as it is printed.
 pub(super) fn printed(text: &str) -> Cow<'_, str> {
     DEMO.get().map_or(Cow::Borrowed(text), |commands| commands.apply(text))
+}
+
+/// How many more rows these lines take on a terminal when they are printed.
+pub(crate) fn added_rows(lines: &[Line], width: usize) -> usize {
+    let rows = |text: &str| columns(text).div_ceil(width.max(1));
+    lines.iter().map(Line::text).map(|text| rows(&printed(&text)) - rows(&text)).sum()
 }
 
 #[cfg(test)]
