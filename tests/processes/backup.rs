@@ -41,7 +41,11 @@ fn restore_is_previewed_and_run_as_an_edit() {
     let home = with_backup("restore", "10.10.0.100", "10.10.0.101");
     for call in ["config restore FILE", "pcs config restore FILE web-ip", "crm configure load update FILE"] {
         let preview = on_demo(&home, &format!("{call} --dry-run"));
-        assert!(preview.out.contains("10.10.0.101") && preview.out.contains("hatui undo"), "{call}: {}", preview.out);
+        assert!(
+            preview.out.contains("10.10.0.101") && preview.out.contains("hatui --demo two-nodes undo"),
+            "{call}: {}",
+            preview.out
+        );
     }
     assert_eq!(on_demo(&home, "config restore FILE").code, 64);
     assert!(on_demo(&home, "config restore FILE --yes").out.contains(": done"));

@@ -82,7 +82,7 @@ fn mistyped_node_of_drbd_gets_a_suggestion_in_the_refusal() {
 #[test]
 fn command_in_a_fix_is_not_wrapped() {
     let output = hatui(&Home::new("whole-fix"), "status|--demo|split-brain");
-    assert!(output.out.contains("hatui plan drbd resolve store --keep NODE"), "{}", output.out);
+    assert!(output.out.contains("hatui --demo split-brain plan drbd resolve store --keep NODE"), "{}", output.out);
 }
 
 #[test]

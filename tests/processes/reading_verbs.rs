@@ -37,7 +37,7 @@ fn wrong_names_and_changes_are_refused() {
         ("resource status wbe", "did you mean web?"),
         ("drbd status stroe", "did you mean store?"),
         ("resource status web --json", "cannot be used with"),
-        ("resource failcount web-app delete ha-node-2", "hatui resource cleanup"),
+        ("resource failcount web-app delete ha-node-2", "hatui --demo last-night resource cleanup"),
         ("stonith history cleanup", "is not supported"),
         ("cluster reload corosync", "only if all nodes have the same"),
     ] {

@@ -184,7 +184,8 @@ fn status_of_each_scenario_fits_the_terminal() {
     let home = Home::new("status-fits");
     for scenario in Scenario::names() {
         let piped = hatui(&home, &format!("status|--short|--demo|{scenario}")).out;
-        assert!(piped.contains("NEXT FAILOVER") && piped.ends_with("All details: hatui status --full\n"), "{piped}");
+        let full = format!("hatui --demo {scenario} status --full\n");
+        assert!(piped.contains("NEXT FAILOVER") && piped.ends_with(&format!("All details: {full}")), "{piped}");
         let verdict = piped.split(' ').next().unwrap();
         let fix = piped.split("\n\n").next().unwrap().lines().find(|line| line.starts_with("  fix: "));
         for (columns, rows) in [(80, 24), (120, 35), (200, 55)] {
@@ -192,7 +193,7 @@ fn status_of_each_scenario_fits_the_terminal() {
             assert!(screen.starts_with(&format!("$ status\n{verdict}")), "{screen}");
             // The screen joins the rows that the terminal has wrapped, as a copy with the mouse does.
             assert!(fix.is_none_or(|fix| screen.contains(fix)), "{screen}");
-            assert!(screen.trim_end().ends_with("hatui status --full\n$"), "{screen}");
+            assert!(screen.trim_end().ends_with(&format!("{full}$")), "{screen}");
         }
     }
     let full = status_on_terminal("--full --demo three-nodes", 80, 24);

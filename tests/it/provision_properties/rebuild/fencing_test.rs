@@ -101,7 +101,7 @@ fn device_that_switches_another_machine_is_refuted_for_all_workstations() {
             cib(&mut deployment.world).contains(&format!(r#"name="hatui-refuted-fence-ha-node-2" value="{word}:"#))
         );
 
-        deployment.world.turn_on(SECOND);
+        deployment.world.repair(SECOND);
         deployment.world.advance(Duration::from_mins(2));
         assert_refused(deploy(deployment.world, confirmed(SECOND), 0), &["fence-ha-node-2 is refuted"]);
     }
