@@ -53,7 +53,7 @@ pub(super) fn reload(planner: &mut Planner<'_>, from: usize, scope: ReloadScope)
         return false;
     }
 
-    // Minutes can pass between a plan and its reload. The sum of a key that this plan writes is not known yet.
+    // Minutes can pass between a plan and its reload. The sum of a key that this plan writes is still unknown.
     planner.barrier();
     for (index, sum) in keys.into_iter().filter(|(_, sum)| !sum.is_empty()) {
         let job = Job::Run(Argv::new("has_corosync_key"), Input::Hidden(sum.into_bytes()));
