@@ -8,7 +8,8 @@ mod sentences;
 use std::path::{Path, PathBuf};
 
 use clap::{CommandFactory as _, Parser as _};
-use hatui::cli::command::Cli;
+use hatui::cli::command::{Cli, CliCommand};
+use hatui::commands::parse_command_line;
 use hatui_action::syntax::{SyntaxError, parse, parse_edit_file};
 use regex::Regex;
 
@@ -114,6 +115,12 @@ fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
     found
 }
 
+/// Such as `hatui corosync show`. The shell hands the words of an action on unread, so that proves nothing for an action.
+fn is_verb_of_subcommand(command: &str) -> bool {
+    let parsed = parse_command_line(command.split_whitespace().map(Into::into).collect());
+    parsed.is_ok_and(|cli| !matches!(cli.command, Some(CliCommand::Run { .. } | CliCommand::Plan { .. })))
+}
+
 #[test]
 fn commands_in_golden_files_are_accepted_by_the_command_line() {
     let world = crate::support::world::World::named("plans: a resource failed at its threshold");
@@ -132,6 +139,7 @@ fn commands_in_golden_files_are_accepted_by_the_command_line() {
                 parsed => parsed.map(drop),
             };
             let is_command = Cli::try_parse_from(command.split_whitespace()).is_ok()
+                || is_verb_of_subcommand(command)
                 || parse_edit_file(arguments).is_ok()
                 || arguments.ends_with("--help");
             assert!(is_command || action.is_ok(), "{}: {command}: {action:?}", path.display());
